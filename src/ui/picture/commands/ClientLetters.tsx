@@ -15,16 +15,16 @@ export function ClientLetters() {
   const { viewStore } = useStores()
   const { layout } = useStage()
   const isWrong = useIsWrong()
-  const cards = useShownCommands() ?? []
+  const views = useShownCommands() ?? []
   // Of several commands, one that waits gives the letter its colour.
-  const inOrder = cards.toSorted(
+  const inOrder = views.toSorted(
     (a, b) => Number(a.state === 'waiting') - Number(b.state === 'waiting'),
   )
   const letters = [
-    ...new Map(inOrder.map((card) => [`${card.server} ${card.client}`, card])),
+    ...new Map(inOrder.map((view) => [`${view.server} ${view.client}`, view])),
   ].toSorted(([a], [b]) => a.localeCompare(b))
-  return letters.map(([key, card]) => {
-    const { client, server } = card
+  return letters.map(([key, view]) => {
+    const { client, server } = view
     const place = letters
       .filter(([, other]) => other.server === server)
       .findIndex(([each]) => each === key)
@@ -39,7 +39,7 @@ export function ClientLetters() {
         translate="no"
         aria-hidden="true"
         data-owner={server}
-        data-state={isWrong(card) ? 'wrong' : card.state}
+        data-state={isWrong(view) ? 'wrong' : view.state}
         onClick={() => select(viewStore, { type: 'link', a: clientId(client), b: server })}
       >
         {peerName(client)}

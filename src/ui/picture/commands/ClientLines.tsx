@@ -6,15 +6,15 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { StepContext } from '../layout/stage-context'
 import { logRestMs } from '../logs/log-view'
-import { cardsInLines } from './client-lines'
+import { commandsInLines } from './client-lines'
 import styles from './Clients.module.css'
-import type { CommandCard } from './command-card'
+import type { CommandView } from './command-view'
 import { useShownCommands } from './ShownCommands'
 import { useIsWrong } from './use-is-wrong'
 
 /** So many fixed lines below the rows, each with a client's command and its outcome. Those that wait without a line are counted. */
 export function ClientLines({ lines }: { readonly lines: number }) {
-  const cards = useShownCommands()
+  const views = useShownCommands()
   const { from } = useContext(StepContext)
   const { clusterStore } = useStores()
   const pageClients = useFrameStore(clusterStore, ({ world }) => Object.keys(world?.clients ?? {}))
@@ -23,21 +23,21 @@ export function ClientLines({ lines }: { readonly lines: number }) {
     ({ world }) => Object.values(world?.clients ?? {}).flatMap((client) => client.pending).length,
     logRestMs,
   )
-  const shown = cardsInLines(cards ?? [], lines, from)
-  const isOpen = ({ endEvent }: CommandCard) => endEvent === null
-  const ofScenario = (cards ?? []).filter(
-    (card) => isOpen(card) && !pageClients.includes(card.client),
+  const shown = commandsInLines(views ?? [], lines, from)
+  const isOpen = ({ endEvent }: CommandView) => endEvent === null
+  const ofScenario = (views ?? []).filter(
+    (view) => isOpen(view) && !pageClients.includes(view.client),
   )
   const more = pending + ofScenario.length - shown.filter(isOpen).length
   return (
     <div
       className={styles.lines}
       style={{ height: `calc(${lines} * var(--line, 1.5rem))` }}
-      data-reading={cards === null ? '' : undefined}
+      data-reading={views === null ? '' : undefined}
     >
       <div>
-        {shown.map((card) => (
-          <Line key={`${card.client} ${card.serial}`} card={card} />
+        {shown.map((view) => (
+          <Line key={`${view.client} ${view.serial}`} view={view} />
         ))}
       </div>
       {more > 0 && shown.length === lines && (
@@ -47,16 +47,16 @@ export function ClientLines({ lines }: { readonly lines: number }) {
   )
 }
 
-function Line({ card }: { readonly card: CommandCard }) {
-  const { client, serial, server, request, wrongWord } = card
+function Line({ view }: { readonly view: CommandView }) {
+  const { client, serial, server, request, wrongWord } = view
   const { viewStore } = useStores()
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     if (selection?.type !== 'client' || selection.client !== client) return false
     return selection.serial === undefined || selection.serial === serial
   })
-  const isWrong = useIsWrong()(card)
-  const outcome = isWrong ? `${card.outcome}, ${wrongWord}` : card.outcome
-  const isOld = (card.endEvent ?? Infinity) < useContext(StepContext).from
+  const isWrong = useIsWrong()(view)
+  const outcome = isWrong ? `${view.outcome}, ${wrongWord}` : view.outcome
+  const isOld = (view.endEvent ?? Infinity) < useContext(StepContext).from
   const name = peerName(client)
   return (
     <button
@@ -66,7 +66,7 @@ function Line({ card }: { readonly card: CommandCard }) {
       aria-pressed={isSelected}
       data-client={name}
       data-old={isOld}
-      data-state={isWrong ? 'wrong' : card.state}
+      data-state={isWrong ? 'wrong' : view.state}
       onClick={() => select(viewStore, isSelected ? null : { type: 'client', client, serial })}
     >
       <b className={styles.letter} translate="no">

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 
-import { cardsInLines } from './client-lines'
-import type { CommandCard } from './command-card'
+import { commandsInLines } from './client-lines'
+import type { CommandView } from './command-view'
 
 /** `A` waits, and `A:7` has ended at event 7. The oldest comes first. */
-function cardsOf(commands: string): readonly CommandCard[] {
+function viewsOf(commands: string): readonly CommandView[] {
   return commands.split(' ').map((command, serial) => {
     const [client, end] = command.split(':')
     const endEvent = end === undefined ? null : Number(end)
@@ -13,7 +13,7 @@ function cardsOf(commands: string): readonly CommandCard[] {
       serial,
       endEvent,
       state: endEvent === null ? 'waiting' : 'done',
-    } as CommandCard
+    } as CommandView
   })
 }
 
@@ -25,10 +25,10 @@ it.each([
   ['the newest that waits, and then the oldest', 'A B C D', 2, 'A D'],
   ['the newest of those that ended earlier', 'A:1 B:2 C:3', 2, 'B C'],
 ])('the lines of a step from event 10 show %s', (_, commands, lines, clients) => {
-  const shown = cardsInLines(cardsOf(commands), lines, 10)
+  const shown = commandsInLines(viewsOf(commands), lines, 10)
   expect(shown.map(({ client }) => client).join(' ')).toBe(clients)
 })
 
 it('the commands of one client stand in the order in which it sent them', () => {
-  expect(cardsInLines(cardsOf('A A:10'), 2, 10).map(({ serial }) => serial)).toEqual([0, 1])
+  expect(commandsInLines(viewsOf('A A:10'), 2, 10).map(({ serial }) => serial)).toEqual([0, 1])
 })

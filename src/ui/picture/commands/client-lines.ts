@@ -1,19 +1,19 @@
-import type { CommandCard } from './command-card'
+import type { CommandView } from './command-view'
 
 /**
  * The commands that get a line: those that have ended in the step that began at the event `from`, then those that wait,
  * then the newest others. They stand in the order of their clients, so that an answer moves no line.
  */
-export function cardsInLines(
-  cards: readonly CommandCard[],
+export function commandsInLines(
+  views: readonly CommandView[],
   lines: number,
   from: number,
-): readonly CommandCard[] {
-  const newestFirst = cards.toReversed()
+): readonly CommandView[] {
+  const newestFirst = views.toReversed()
   const ranked = new Set([
     ...newestFirst.filter(({ endEvent }) => endEvent !== null && endEvent >= from).slice(0, 1),
     ...newestFirst.filter(({ state }) => state === 'waiting').slice(0, 1),
-    ...cards.filter(({ state }) => state === 'waiting'),
+    ...views.filter(({ state }) => state === 'waiting'),
     ...newestFirst,
   ])
   return [...ranked]

@@ -72,7 +72,7 @@ it('remembers the eight clients that asked last', () => {
   expect(names.filter((name) => lastRequestOf(shown, name) !== null).join('')).toBe('ACDEFGHI')
 })
 
-/** Each command that has a card after these lines. */
+/** Each command that has a line after these lines. */
 async function commandsAfter(lines: readonly string[]): Promise<readonly string[]> {
   const parsed = parseScenario(lines.join('\n'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))

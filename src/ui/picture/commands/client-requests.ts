@@ -8,7 +8,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import { currentLeaderOf, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { isOverruled } from '../logs/log-view'
-import type { CommandState } from './command-card'
+import type { CommandState } from './command-view'
 import { commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
 import { ownTermObstacle } from './command-obstacle'
 

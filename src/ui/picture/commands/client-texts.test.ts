@@ -23,7 +23,7 @@ it.each<[string, Operation | null, boolean]>([
   ['put x=123', put, false],
   ['put x=1234', { ...put, value: '1234' }, false],
   ['#4 x=123', put, true],
-])('a client’s card names the request "%s"', (request, operation, hasSerial) => {
+])('a client’s line names the request "%s"', (request, operation, hasSerial) => {
   expect(requestText(operation, hasSerial ? 4 : null)).toBe(request)
 })
 
@@ -39,6 +39,6 @@ it.each<[string, Operation | null, ClientResult]>([
   ['knew no leader', put, { type: 'redirected', leaderId: null }],
   ['no answer', put, { type: 'unknown' }],
   ['too long', put, { type: 'done', reply: { type: 'tooLong' }, mode: 'local' }],
-])('a client’s card says "%s"', (answer, operation, result) => {
+])('a client’s line says "%s"', (answer, operation, result) => {
   expect(answerText(operation, result)).toBe(answer)
 })

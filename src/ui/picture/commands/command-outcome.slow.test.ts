@@ -13,7 +13,7 @@ import { parseCommand } from '../../controls/command-bar/parse-command'
 import { openStores } from '../../parts/stores'
 import { usualSpec } from '../../parts/picture-context'
 import { isLateReply } from '../layout/detail'
-import { cardOf } from './command-card'
+import { commandViewOf } from './command-view'
 import { commandReader } from './command-history'
 import { commandRow } from './command-outcome'
 import { pageCommandReader } from './page-commands'
@@ -31,9 +31,9 @@ async function sandbox(header = plainHeader, hasFirstPut = true) {
     (await rows()).map(({ command, target, outcome }) =>
       `${command} ${target} | ${outcome}`.replace(/, [\d.]+ ms/, ''),
     )
-  const cards = async () =>
+  const views = async () =>
     (await pageCommandReader(cluster)(world()))
-      .map((each) => cardOf(each, world(), usualSpec))
+      .map((each) => commandViewOf(each, world(), usualSpec))
       .map(({ request, server, outcome }) => `${request} at ${server}, ${outcome}`)
   const stepUntil = async (isThere: () => boolean | Promise<boolean>) => {
     for (let left = 5000; !(await isThere()); left--) {
@@ -62,7 +62,7 @@ async function sandbox(header = plainHeader, hasFirstPut = true) {
     await send('put x 1')
     await until('committed at index 3')
   }
-  return { cluster, clusterStore, world, rows, texts, cards, stepUntil, until, send, ask, split }
+  return { cluster, clusterStore, world, rows, texts, views, stepUntil, until, send, ask, split }
 }
 
 const first = 'put x=1 to any server | S1: committed at index 3'
@@ -83,12 +83,12 @@ describe('a put on each side of a partition', () => {
     first,
   ]
 
-  it('has no card that could be called wrong before its answer', async () => {
+  it('has no line that could be called wrong before its answer', async () => {
     const { cluster, world, send } = await bothSides()
     await send('append x 4 @S1')
     const commands = await pageCommandReader(cluster)(world())
-    const cards = commands.map((each) => cardOf(each, world(), usualSpec))
-    const append = cards.find(({ request }) => !request.startsWith('put'))
+    const views = commands.map((each) => commandViewOf(each, world(), usualSpec))
+    const append = views.find(({ request }) => !request.startsWith('put'))
     expect(append).toMatchObject({ state: 'waiting', wrongWord: null })
   })
 
@@ -103,12 +103,12 @@ describe('a put on each side of a partition', () => {
   })
 
   it('does not show a replaced write as waiting again after further commands', async () => {
-    const { cards, ask, send, until } = await bothSides()
+    const { views, ask, send, until } = await bothSides()
     await ask(heal)
     await until('replaced its entry')
     for (const value of [4, 5, 6]) await send(`put y ${value} @S3`)
-    expect((await cards()).join()).toContain('put y=4')
-    expect(await cards()).toMatchInlineSnapshot(`
+    expect((await views()).join()).toContain('put y=4')
+    expect(await views()).toMatchInlineSnapshot(`
       [
         "put x=2 at S1, replaced",
         "put y=4 at S3, waits for S3",
@@ -119,12 +119,12 @@ describe('a put on each side of a partition', () => {
   })
 
   it('does not hide waiting writes behind a replaced one at their server', async () => {
-    const { cards, ask, send, until } = await bothSides()
+    const { views, ask, send, until } = await bothSides()
     await ask(heal)
     await until('replaced its entry')
     await ask({ type: 'freeze', server: S1 })
     for (const value of [1, 2]) await send(`put n ${value} @S1`)
-    expect(await cards()).toMatchInlineSnapshot(`
+    expect(await views()).toMatchInlineSnapshot(`
       [
         "put x=2 at S1, replaced",
         "put n=1 at S1, waits: S1 is frozen",
@@ -133,24 +133,24 @@ describe('a put on each side of a partition', () => {
     `)
   })
 
-  it('has a card for each of the two writes, also in the past', async () => {
-    const { cluster, world, cards, ask, until } = await bothSides()
+  it('has a line for each of the two writes, also in the past', async () => {
+    const { cluster, world, views, ask, until } = await bothSides()
     const done = 'put x=3 at S3, done, index 5'
     const { count } = world()
     await ask(heal)
     await until('replaced its entry')
-    expect(await cards()).toEqual(['put x=2 at S1, replaced', done])
+    expect(await views()).toEqual(['put x=2 at S1, replaced', done])
     await cluster.goTo(count)
-    expect(await cards()).toEqual(['put x=2 at S1, waits: S1 reaches 1 of 3', done])
+    expect(await views()).toEqual(['put x=2 at S1, waits: S1 reaches 1 of 3', done])
   })
 
-  it('keeps the card of a waiting write behind many that are done', async () => {
-    const { cards, send, until } = await bothSides()
+  it('keeps the line of a waiting write behind many that are done', async () => {
+    const { views, send, until } = await bothSides()
     for (const value of [4, 5, 6, 7]) {
       await send(`put x ${value} @S3`)
       await until(`x=${value} to S3 | S3: committed`)
     }
-    expect((await cards())[0]).toMatchInlineSnapshot(`"put x=2 at S1, waits: S1 reaches 1 of 3"`)
+    expect((await views())[0]).toMatchInlineSnapshot(`"put x=2 at S1, waits: S1 reaches 1 of 3"`)
   })
 
   it('is replaced after the heal, but not in the past or in a fork of it', async () => {
@@ -177,27 +177,27 @@ describe('a put on each side of a partition', () => {
 })
 
 describe('a write that is in no log yet', () => {
-  it('keeps its card at a frozen server behind later commands', async () => {
-    const { cards, ask, send } = await sandbox()
+  it('keeps its line at a frozen server behind later commands', async () => {
+    const { views, ask, send } = await sandbox()
     await ask({ type: 'freeze', server: S2 })
     await send('put x 2 @S2')
     for (const value of [1, 2, 3, 4]) await send(`put y ${value} @S1`)
-    expect((await cards())[0]).toMatchInlineSnapshot(`"put x=2 at S2, waits: S2 is frozen"`)
+    expect((await views())[0]).toMatchInlineSnapshot(`"put x=2 at S2, waits: S2 is frozen"`)
   })
 
-  it('has a card if it is among the oldest three that wait at its server', async () => {
-    const { cards, send } = await sandbox()
+  it('has a line if it is among the oldest three that wait at its server', async () => {
+    const { views, send } = await sandbox()
     for (const value of [1, 2, 3, 4, 5, 6]) await send(`put z ${value} @S1`)
-    expect(await cards()).toEqual([1, 2, 3].map((value) => `put z=${value} at S1, waits for S1`))
+    expect(await views()).toEqual([1, 2, 3].map((value) => `put z=${value} at S1, waits for S1`))
   })
 })
 
-describe('a card shows its outcome', () => {
+describe('a line shows its outcome', () => {
   it('if several commands end together', async () => {
-    const { cards, send, stepUntil, rows } = await sandbox()
+    const { views, send, stepUntil, rows } = await sandbox()
     for (const key of ['a', 'b', 'c']) await send(`put ${key} 1 @S1`)
     await stepUntil(async () => (await rows()).every(({ state }) => state === 'done'))
-    const said = (await cards()).map((card) => card.split(', index')[0])
+    const said = (await views()).map((view) => view.split(', index')[0])
     expect(said).toHaveLength(3)
     expect(said).toMatchInlineSnapshot(`
       [
@@ -209,14 +209,14 @@ describe('a card shows its outcome', () => {
   })
 
   it('if three writes wait at its server', async () => {
-    const { cards, split, send, until } = await sandbox()
+    const { views, split, send, until } = await sandbox()
     await split()
     for (const key of ['a', 'b', 'c']) await send(`put ${key} 1 @S1`)
     await send('get x local @S1')
     await send('get x local @S2')
     await until('to S1 | S1: x=1')
     await until('to S2 | S2: ')
-    expect(await cards()).toMatchInlineSnapshot(`
+    expect(await views()).toMatchInlineSnapshot(`
       [
         "put a=1 at S1, waits: S1 reaches 1 of 3",
         "put b=1 at S1, waits: S1 reaches 1 of 3",
@@ -227,7 +227,7 @@ describe('a card shows its outcome', () => {
   })
 
   it('if many later commands have ended before it', async () => {
-    const { cards, ask, send, until } = await sandbox()
+    const { views, ask, send, until } = await sandbox()
     await ask({ type: 'freeze', server: S2 })
     await send('get x local @S2')
     for (const value of [1, 2, 3, 4, 5]) {
@@ -236,19 +236,19 @@ describe('a card shows its outcome', () => {
     }
     await ask({ type: 'thaw', server: S2 })
     await until('which may be old')
-    expect((await cards())[0]).toMatchInlineSnapshot(`"get x (local) at S2, no x"`)
+    expect((await views())[0]).toMatchInlineSnapshot(`"get x (local) at S2, no x"`)
   })
 })
 
-it('a refused retry is not called a timeout, on its card, in its row or in its event', async () => {
-  const { cluster, world, cards, texts, ask, send, until, stepUntil } = await sandbox()
+it('a refused retry is not called a timeout, on its line, in its row or in its event', async () => {
+  const { cluster, world, views, texts, ask, send, until, stepUntil } = await sandbox()
   await ask({ type: 'crash', server: S2, fault: null })
   await send('put c 1 @S2')
   const { at } = world()
   await stepUntil(() => world().at > at + 400_000)
   await ask({ type: 'restart', server: S2 })
   await until('unknown')
-  const said = await cards()
+  const said = await views()
   expect(said).toHaveLength(1)
   expect(said).toMatchInlineSnapshot(`
     [
@@ -267,13 +267,13 @@ it('a refused retry is not called a timeout, on its card, in its row or in its e
 })
 
 it('a write to any server is not struck out while its client can still send it elsewhere', async () => {
-  const { split, send, until, cards, rows, ask } = await sandbox()
+  const { split, send, until, views, rows, ask } = await sandbox()
   await split()
   await send('put x 2')
   await ask(heal)
   await until('replaced its entry')
   expect((await rows())[0]?.state).toBe('waiting')
-  expect((await cards()).at(-1)).toMatchInlineSnapshot(
+  expect((await views()).at(-1)).toMatchInlineSnapshot(
     `"put x=2 at S1, waits for S1, which does not lead"`,
   )
   await until('S3: committed')
@@ -360,13 +360,13 @@ it.each([
   ],
   ['get x log @S2', true, 'get x at S2, waits for S2, which does not lead', 'S2 does not lead'],
   ['put x 2 @S2', true, 'put x=2 at S2, waits for S2, which does not lead', 'S2 does not lead'],
-])('%s, where followers forward reads: %s, has the card "%s"', async (line, forward, card, row) => {
-  const { send, cards, texts } = await sandbox({
+])('%s, where followers forward reads: %s, has the line "%s"', async (line, forward, view, row) => {
+  const { send, views, texts } = await sandbox({
     ...plainHeader,
     options: { ...plainHeader.options, forward },
   })
   await send(line)
-  expect((await cards()).at(-1)).toBe(card)
+  expect((await views()).at(-1)).toBe(view)
   expect((await texts())[0]).toContain(`waiting: ${row}`)
 })
 
@@ -379,20 +379,20 @@ describe('a read at a follower that forwards reads', () => {
     [{ type: 'partition', groups: [[S1], [S2, S3]] }, 'S2 does not reach S1'],
     [{ type: 'cut', from: S1, to: S2 }, 'S2 can’t hear S1'],
   ])('waits after %j, because %s', async (fault, reason) => {
-    const { ask, send, stepUntil, world, cards, texts } = await sandbox(header)
+    const { ask, send, stepUntil, world, views, texts } = await sandbox(header)
     await ask(fault as Request)
     await send('get x readindex @S2')
-    expect((await cards()).at(-1)).toMatchInlineSnapshot(`"get x at S2, waits for S2"`)
+    expect((await views()).at(-1)).toMatchInlineSnapshot(`"get x at S2, waits for S2"`)
     await stepUntil(() => world().servers[S2]?.server?.reads.length === 1)
-    expect((await cards()).at(-1)).toMatchSnapshot()
+    expect((await views()).at(-1)).toMatchSnapshot()
     expect((await texts())[0]).toContain(`waiting: ${reason}`)
   })
 
   it('needs no leader if it is local', async () => {
-    const { ask, send, cards } = await sandbox(header)
+    const { ask, send, views } = await sandbox(header)
     await ask({ type: 'crash', server: S1, fault: null })
     await send('get x local @S2')
-    expect((await cards()).at(-1)).toMatchInlineSnapshot(`"get x (local) at S2, waits for S2"`)
+    expect((await views()).at(-1)).toMatchInlineSnapshot(`"get x (local) at S2, waits for S2"`)
   })
 })
 
@@ -410,16 +410,16 @@ it('a reply counts as late only once its client has ended the command', async ()
   expect(isLateReply(reply, world())).toBe(true)
 })
 
-describe('the card of a command to a leader that is cut off', () => {
-  /** Every text that the card has while its client waits, up to the text `last`. */
+describe('the line of a command to a leader that is cut off', () => {
+  /** Every text that the line has while its client waits, up to the text `last`. */
   async function waitsOf(page: Awaited<ReturnType<typeof sandbox>>, line: string, last: string) {
     const seen = new Set<string | undefined>()
     await page.ask({ type: 'partition', groups: [[S1], [S2, S3]] })
     await page.send(line)
     await page.stepUntil(async () => {
-      const card = (await page.cards()).at(-1)
-      seen.add(card)
-      return card?.includes(last) === true
+      const view = (await page.views()).at(-1)
+      seen.add(view)
+      return view?.includes(last) === true
     })
     return [...seen]
   }
@@ -535,7 +535,7 @@ it('a read whose first refusal is lost is told with the reason of the second', a
 })
 
 it('a write that is sent once and committed in a later term is called committed', async () => {
-  const { ask, cards, stepUntil, until, world } = await sandbox()
+  const { ask, views, stepUntil, until, world } = await sandbox()
   await ask({ type: 'partition', groups: [[S1], [S2], [S3]] })
   const put = { type: 'put', key: 'x', value: '2', server: S1, mode: null, as: null } as const
   ask({ ...put, isOnce: true }).catch(() => {})
@@ -545,7 +545,7 @@ it('a write that is sent once and committed in a later term is called committed'
   await ask({ type: 'restart', server: S1 })
   await ask(heal)
   await until('though index 4 is committed')
-  const said = await cards()
+  const said = await views()
   expect(said).toHaveLength(1)
   expect(said).toMatchInlineSnapshot(`
     [

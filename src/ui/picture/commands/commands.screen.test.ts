@@ -61,17 +61,17 @@ it('has a hint until there is a command', async () => {
   await seesTexts('p', ['Send one.'])
 })
 
-it('keeps two cards in their order when the first command is answered', async () => {
+it('keeps two lines in their order when the first command is answered', async () => {
   const { cluster, clusterStore } = await openWithCommands(list(3))
   const read = pageCommandReader(cluster)
-  const cards = () => read(clusterStore.getState().world ?? expect.unreachable())
+  const views = () => read(clusterStore.getState().world ?? expect.unreachable())
   for (let i = 0; i < 4; i++) await cluster.request({ type: 'step' })
   cluster
     .request({ type: 'put', key: 'w', value: '4', server: s1, mode: null, as: null })
     .catch(() => {})
-  while ((await cards()).every(({ result }) => result === null))
+  while ((await views()).every(({ result }) => result === null))
     await cluster.request({ type: 'step' })
-  expect(await cards()).toMatchObject([
+  expect(await views()).toMatchObject([
     { operation: { key: 'z' }, result: { type: 'done' } },
     { operation: { key: 'w' }, result: null },
   ])

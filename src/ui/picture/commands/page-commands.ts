@@ -2,14 +2,14 @@ import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { plotAt } from '../../../playground/story/timeline/plot-versions'
 import type { World } from '../../../core/world/world'
-import type { CommandState } from './command-card'
+import type { CommandState } from './command-view'
 import { committedIndexOf } from './command-entries'
 import { commandReader, finalReplacement, type SentCommand } from './command-history'
 import { whyNoAnswer } from './command-obstacle'
 
 /** How many of the last commands can still matter after they have ended, and how many of a client's oldest are read. */
 const searched = 4
-const maxCardsPerServer = 3
+const maxPerServer = 3
 
 /** Returns a function that reads the commands of the page's clients that matter in a world of the shown branch. */
 export function pageCommandReader(cluster: Debugger) {
@@ -48,7 +48,7 @@ function limitPerServer(commands: readonly CommandState[]): readonly CommandStat
       .filter(({ endEvent }) => endEvent !== null)
       .toSorted((a, b) => (b.endEvent ?? 0) - (a.endEvent ?? 0))
     const ranked = [...ended.slice(0, 1), ...waiting, ...ended.slice(1)]
-    return ranked.indexOf(command) < maxCardsPerServer
+    return ranked.indexOf(command) < maxPerServer
   })
 }
 

@@ -1,9 +1,9 @@
 import { usePicture } from '../../parts/picture-context'
 import { useWrongAnswers } from '../verdicts/use-client-verdict'
-import type { CommandCard } from './command-card'
+import type { CommandView } from './command-view'
 
 /** Returns a function that tells whether a command's answer has turned out to be wrong. */
-export function useIsWrong(): (card: CommandCard) => boolean {
+export function useIsWrong(): (view: CommandView) => boolean {
   const answers = useWrongAnswers()
   const { wrongClients = [] } = usePicture()
   return ({ client, serial, event, wrongWord }) => {

@@ -11,7 +11,7 @@ import { serverView } from '../../../parts/server/server-view'
 import { openStores } from '../../../parts/stores'
 import { usualSpec } from '../../../parts/picture-context'
 import { scenarioCommands } from '../../commands/client-requests'
-import { cardOf } from '../../commands/command-card'
+import { commandViewOf } from '../../commands/command-view'
 import { serverChanges } from './server-words'
 import { isNewVoter, standingWord } from './slide-labels'
 
@@ -24,14 +24,14 @@ async function after(lines: string) {
   if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed))
   expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
   const { world } = clusterStore.getState()
-  const cards = (spec = usualSpec) => {
+  const views = (spec = usualSpec) => {
     const { world: shown, recent } = clusterStore.getState()
     return scenarioCommands({ world: shown!, recent }).map((command) => {
-      const { client, request, server, outcome } = cardOf(command, shown!, spec)
+      const { client, request, server, outcome } = commandViewOf(command, shown!, spec)
       return `${client} ${request} at ${server}, ${outcome}`
     })
   }
-  return { cluster, world, slots: Object.values(world?.servers ?? {}), cards }
+  return { cluster, world, slots: Object.values(world?.servers ?? {}), views }
 }
 
 it.each([
@@ -68,17 +68,17 @@ describe('the clients on the stage', () => {
     ['put A x=1 @S1; mark m; settle; put B x=2 @S1; fork m', 1],
     ['put A x=1 @S1; mark m; settle; fork m; put B x=2 @S1; fork m', 1],
   ])('after %s', async (lines, count) => {
-    const cards = (await after(lines)).cards()
-    expect(cards).toHaveLength(count)
-    expect(cards).toMatchSnapshot()
+    const views = (await after(lines)).views()
+    expect(views).toHaveLength(count)
+    expect(views).toMatchSnapshot()
   })
 
   it('are those of the moment that is shown', async () => {
     const asked = (await after('put A x=1 @S1')).world?.count ?? 0
-    const { cluster, cards } = await after('put A x=1 @S1; settle; put B x=2 @S1')
+    const { cluster, views } = await after('put A x=1 @S1; settle; put B x=2 @S1')
     await cluster.goTo(asked)
-    expect(cards()).toHaveLength(1)
-    expect(cards()).toMatchInlineSnapshot(`
+    expect(views()).toHaveLength(1)
+    expect(views()).toMatchInlineSnapshot(`
       [
         "A put x=1 at S1, waits for S1",
       ]
@@ -86,9 +86,9 @@ describe('the clients on the stage', () => {
   })
 
   it('give no reason while a question is open', async () => {
-    const { cards } = await after('part S1|S2,S3; put A x=1 @S1')
-    expect(cards({ ...usualSpec, isAsking: true })).toHaveLength(1)
-    expect(cards({ ...usualSpec, isAsking: true })).toMatchInlineSnapshot(`
+    const { views } = await after('part S1|S2,S3; put A x=1 @S1')
+    expect(views({ ...usualSpec, isAsking: true })).toHaveLength(1)
+    expect(views({ ...usualSpec, isAsking: true })).toMatchInlineSnapshot(`
       [
         "A put x=1 at S1, waits for S1",
       ]
@@ -96,9 +96,9 @@ describe('the clients on the stage', () => {
   })
 
   it('leave with their scenario', async () => {
-    const { cluster, cards } = await after('put A x=1 @S1')
+    const { cluster, views } = await after('put A x=1 @S1')
     await cluster.backToOwn()
-    expect(cards()).toEqual([])
+    expect(views()).toEqual([])
   })
 })
 

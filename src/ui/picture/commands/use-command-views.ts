@@ -5,29 +5,29 @@ import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
 import { scenarioCommands } from './client-requests'
-import { cardOf, type CommandCard } from './command-card'
+import { commandViewOf, type CommandView } from './command-view'
 import { useCommands } from './use-commands'
 
-/** The cards of the commands that matter at the shown moment. Null until they have been read. */
-export function useCommandCards(): readonly CommandCard[] | null {
+/** The lines of the commands that matter at the shown moment. Null until they have been read. */
+export function useCommandViews(): readonly CommandView[] | null {
   const { cluster, clusterStore } = useStores()
   const spec = usePicture()
   const ofScenario = useDataStore(clusterStore, ({ world, recent }) =>
     world === null
       ? []
-      : scenarioCommands({ world, recent }).map((one) => cardOf(one, world, spec)),
+      : scenarioCommands({ world, recent }).map((one) => commandViewOf(one, world, spec)),
   )
   // The commands of the page's clients are read from the run, which takes a moment and code that a lesson doesn't need.
   const loadReader = useMemo(
     () => loadOnce(async () => (await import('./page-commands')).pageCommandReader(cluster)),
     [cluster],
   )
-  const readCards = useCallback(async () => {
+  const readViews = useCallback(async () => {
     const read = await loadReader()
     // The store may have moved on since the last render, and the world must be one of the shown branch.
     const { world } = clusterStore.getState()
-    return world === null ? [] : (await read(world)).map((one) => cardOf(one, world, spec))
+    return world === null ? [] : (await read(world)).map((one) => commandViewOf(one, world, spec))
   }, [clusterStore, loadReader, spec])
-  const ofPage = useCommands(readCards)
+  const ofPage = useCommands(readViews)
   return ofPage && [...ofScenario, ...ofPage]
 }

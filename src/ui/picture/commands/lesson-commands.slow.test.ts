@@ -10,12 +10,12 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { startLessonRun } from '../../course/player/lesson-run'
 import { usualSpec } from '../../parts/picture-context'
-import { cardOf, type CommandCard } from './command-card'
+import { commandViewOf, type CommandView } from './command-view'
 import { pageCommandReader } from './page-commands'
 
 interface Slide {
   readonly sentence: string
-  readonly cards: readonly CommandCard[]
+  readonly views: readonly CommandView[]
 }
 
 /** Makes a lesson of a run, and plays it. */
@@ -29,8 +29,8 @@ async function slidesOf(run: ToldRun): Promise<readonly Slide[]> {
   for (const step of lesson.steps.keys()) {
     const sentence = await played.show(step)
     const { world } = cluster.state().moment ?? expect.fail('the recording is shown')
-    const cards = (await commandsIn(world)).map((one) => cardOf(one, world, usualSpec))
-    slides.push({ sentence, cards })
+    const views = (await commandsIn(world)).map((one) => commandViewOf(one, world, usualSpec))
+    slides.push({ sentence, views })
   }
   expect(slides.length).toBe(run.story.length + 1)
   return slides
@@ -42,21 +42,21 @@ function slideWith(slides: readonly Slide[], words: string): Slide {
 
 it('keeps a refusal that a retry has crossed', async () => {
   const slides = await slidesOf(await linkedRun('retry-crosses-refusal'))
-  expect(slideWith(slides, 'S3 has refused an earlier try of get x').cards.at(-1)).toMatchObject({
+  expect(slideWith(slides, 'S3 has refused an earlier try of get x').views.at(-1)).toMatchObject({
     request: 'get x',
     outcome: 'failed',
   })
-  expect(slideWith(slides, 'its own memory').cards.at(-1)?.wrongWord).toBe('stale')
+  expect(slideWith(slides, 'its own memory').views.at(-1)?.wrongWord).toBe('stale')
 })
 
-it('tells the reply on the card if a command has several', async () => {
+it('tells the reply on the line if a command has several', async () => {
   const slides = await slidesOf(await linkedRun('replies-out-of-order'))
-  expect(slideWith(slides, 'The reply: x=4.').cards).toMatchObject([{ outcome: 'x=4' }])
+  expect(slideWith(slides, 'The reply: x=4.').views).toMatchObject([{ outcome: 'x=4' }])
 })
 
 it('does not call a read of the newest value stale', async () => {
   const slides = await slidesOf(await linkedRun('replies-out-of-order'))
-  expect(slideWith(slides, 'has replied with x=5').cards).toMatchObject([
+  expect(slideWith(slides, 'has replied with x=5').views).toMatchObject([
     { outcome: 'x=5', wrongWord: 'wrong' },
   ])
 })
@@ -64,11 +64,11 @@ it('does not call a read of the newest value stale', async () => {
 it.each([
   [3, randomActs],
   [1, mixedActs],
-])('has a card for each value that a sentence tells: seed %i', async (seed, actsOf) => {
+])('has a line for each value that a sentence tells: seed %i', async (seed, actsOf) => {
   const slides = await slidesOf(await runOf(actsOf(seed), seed, defaultRaftOptions))
-  const told = slides.flatMap(({ sentence, cards }) => {
+  const told = slides.flatMap(({ sentence, views }) => {
     const value = /(?:The reply:|has replied with) (x=\d+)/u.exec(sentence)?.[1]
-    return value === undefined ? [] : [{ value, shown: cards.map(({ outcome }) => outcome) }]
+    return value === undefined ? [] : [{ value, shown: views.map(({ outcome }) => outcome) }]
   })
   expect(told).not.toEqual([])
   expect(told.filter(({ value, shown }) => !shown.includes(value))).toEqual([])
@@ -76,7 +76,7 @@ it.each([
 
 it('numbers overlapping reads as the story does', async () => {
   const slides = await slidesOf(await linkedRun('two-reads'))
-  const reads = slideWith(slides, 'S4 holds get x (no. 2)').cards.filter(({ readMode }) => readMode)
+  const reads = slideWith(slides, 'S4 holds get x (no. 2)').views.filter(({ readMode }) => readMode)
   expect(reads).toMatchObject([
     { request: 'get x', server: 'S5' },
     { request: 'get x (2)', server: 'S4' },

@@ -41,15 +41,15 @@ export interface CommandState {
 }
 
 /** A command and its outcome, as the stage writes them. */
-export interface CommandCard extends CommandState {
+export interface CommandView extends CommandState {
   readonly request: string
   readonly outcome: string
   readonly state: 'waiting' | 'done' | 'replaced' | 'failed'
-  /** What the card is called if its value turns out to be wrong. Null if it shows no value. */
+  /** What the line is called if its value turns out to be wrong. Null if it shows no value. */
   readonly wrongWord: 'stale' | 'wrong' | null
 }
 
-export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
+export function commandViewOf(command: CommandState, world: World, spec: PictureSpec): CommandView {
   const { serial, operation, ordinal = 1 } = command
   const text = requestText(operation, showsSerials(spec.parts) ? serial : null)
   const numbered = ordinal > 1 ? `${text} (${ordinal})` : text
@@ -59,7 +59,7 @@ export function cardOf(command: CommandState, world: World, spec: PictureSpec): 
 }
 
 /** A read of the newest value is not stale. It can still be wrong, for example after a command has run twice. */
-function wrongWordOf({ operation, result }: CommandState, world: World): CommandCard['wrongWord'] {
+function wrongWordOf({ operation, result }: CommandState, world: World): CommandView['wrongWord'] {
   if (result?.type !== 'done' || showsNoValue(operation)) return null
   if (operation?.type !== 'get' || result.reply.type !== 'ok') return 'wrong'
   const newest = new Set(
@@ -72,7 +72,7 @@ function wrongWordOf({ operation, result }: CommandState, world: World): Command
   return newest.size === 1 && newest.has(result.reply.value) ? 'wrong' : 'stale'
 }
 
-/** A put or delete returns the value before it, which the card doesn't show. */
+/** A put or delete returns the value before it, which the line doesn't show. */
 function showsNoValue(operation: Operation | null): boolean {
   return operation?.type === 'put' || operation?.type === 'delete'
 }
@@ -81,7 +81,7 @@ function outcomeOf(
   command: CommandState,
   world: World,
   { parts, isAsking, hasQuestion = false }: PictureSpec,
-): Pick<CommandCard, 'state' | 'outcome'> {
+): Pick<CommandView, 'state' | 'outcome'> {
   const { operation, result, index } = command
   if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
   if (command.isLost === true && parts.has('commit'))
