@@ -14,6 +14,7 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await expect(view.button('Stop presenting')).toBeVisible()
   await view.press('PageDown')
   await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+  await expect(view.arrows).toHaveCount(6)
 
   await view.actOn('S3', 'Crash')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)

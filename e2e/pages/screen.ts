@@ -86,6 +86,11 @@ export class Screen {
     return list.getByRole('button', { name: way })
   }
 
+  /** The arrows of the shown step's messages. */
+  get arrows(): Locator {
+    return this.stage.locator('[data-arrow]')
+  }
+
   entry(server: string, index: number): Locator {
     return this.page.locator(`[data-entry="${server}:${index}"]`)
   }
@@ -124,11 +129,6 @@ export class Screen {
   /** The cells of a server's log that show this command. */
   entriesWith(server: string, command: string): Locator {
     return this.logs.locator(`[data-entry^="${server}:"]`, { hasText: command })
-  }
-
-  /** The card of a command on the stage, such as `put x=2 at S1`. */
-  card(command: string): Locator {
-    return this.stage.getByRole('button', { name: new RegExp(`^Client \\w+, ${command}`) })
   }
 
   /** A button in the row of tools. */
@@ -343,22 +343,24 @@ export class Screen {
     expect(whole).toEqual(seen)
   }
 
-  /** The labels on the stage that show this role. */
+  /** The words in the rows that name this role, while no server has an entry. */
   roles(word: string): Locator {
-    return this.stage.locator('[data-label]').getByText(word, { exact: true })
+    return this.logs.getByText(word, { exact: true })
   }
 
-  /** Labels that extend beyond the edge of the stage. */
+  /** Words that extend beyond the edge of the stage or of the rows. */
   async cutOffWords(): Promise<readonly string[]> {
-    return this.stage.evaluate((stage) => {
-      const edge = stage.getBoundingClientRect()
-      return [...stage.querySelectorAll('span, [data-note]')].flatMap((words) => {
-        const { left, right, top, bottom } = words.getBoundingClientRect()
-        const isInside =
-          left >= edge.left && right <= edge.right && top >= edge.top && bottom <= edge.bottom
-        return isInside ? [] : [words.textContent]
-      })
-    })
+    return this.stage.or(this.logs).evaluateAll((parts) =>
+      parts.flatMap((part) => {
+        const edge = part.getBoundingClientRect()
+        return [...part.querySelectorAll('span:not(.vh), b, small')].flatMap((words) => {
+          const { left, right, top, bottom } = words.getBoundingClientRect()
+          const isInside =
+            left >= edge.left && right <= edge.right && top >= edge.top && bottom <= edge.bottom
+          return isInside ? [] : [words.textContent]
+        })
+      }),
+    )
   }
 
   /**

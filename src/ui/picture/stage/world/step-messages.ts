@@ -74,30 +74,38 @@ export function isBesideStep(
   if (isAtMoment !== true) return false
   // What follows belongs to later steps, except for the client's answer.
   if (isDecided && isServer(flight.from) && isServer(flight.to)) return true
-  const isOld = ({ id }: InFlight) => before !== null && get(before.inFlight, id) !== undefined
+  const isOld = ({ id, message }: InFlight) =>
+    before !== null &&
+    get(before.inFlight, id) !== undefined &&
+    !(subject?.type === 'election' && isEarlyRequest(message, subject, before))
   if (isOld(flight)) return true
   if (subject?.type !== 'election') return false
   const sent = flightsOf(world).flatMap((each) => (isOld(each) ? [] : each.message))
   return isBesideElection(flight.message, sent, subject, world)
 }
 
+type Election = Extract<Subject, { readonly type: 'election' }>
+
+/** Whether a request is sent while a rival still writes its vote to disk. The next step tells of all their requests. */
+function isEarlyRequest(message: Message, { candidacies }: Election, world: World): boolean {
+  if (message.type !== 'RequestVote') return false
+  return candidacies.some(({ server, term }) => {
+    const slot = world.servers[server]
+    const isWriting = slot?.server?.raft.currentTerm === term && slot.disk.currentTerm < term
+    return term === message.term && isWriting
+  })
+}
+
 /** `sent` has the messages of the step. */
 function isBesideElection(
   message: Message,
   sent: readonly Message[],
-  { candidacies }: Extract<Subject, { readonly type: 'election' }>,
+  election: Election,
   world: World,
 ): boolean {
   if (!isOfElection(message)) return true
-  const rivals = candidacies.filter(({ term }) => term === message.term)
-  if (message.type === 'RequestVote') {
-    // The step tells of timeouts, and a candidate still writes its vote to disk.
-    const isWriting = ({ server }: (typeof rivals)[number]) => {
-      const slot = world.servers[server]
-      return slot?.server?.raft.currentTerm === message.term && slot.disk.currentTerm < message.term
-    }
-    return rivals.some(isWriting)
-  }
+  if (message.type === 'RequestVote') return isEarlyRequest(message, election, world)
+  const rivals = election.candidacies.filter(({ term }) => term === message.term)
   // A vote for one candidate says that the others get none.
   const ballot = rivals.find(({ server }) => server === message.to)?.ballots[message.from]
   const hasYes = sent.some((each) => each.type === 'RequestVoteResponse' && each.voteGranted)
