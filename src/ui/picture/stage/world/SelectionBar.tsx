@@ -42,6 +42,8 @@ const tallStage = 400
 /** In pixels: the width of two columns of the first actions and of all, and the space to the stage's edges. */
 const twoColumns = { first: 240, all: 280 }
 const edge = 8
+/** In pixels. */
+const actionHeight = 36
 
 function Buttons({ subject }: { readonly subject: Subject }) {
   const { layout } = useStage()
@@ -60,8 +62,10 @@ function Buttons({ subject }: { readonly subject: Subject }) {
   const isSheet = useMedia('(width < 37.5rem), (height < 31.25rem)')
   const place = placeBeside(subject, layout)
   const isNarrow = !isSheet && place.maxWidth < twoColumns[isOpen ? 'all' : 'first']
-  // One column has no room for all actions.
-  const offers = !isOpen ? first : isNarrow ? more : [...first, ...more]
+  const all = [...first, ...more]
+  // One column may have no room for all actions, with its title and Less.
+  const hasRoomForAll = !isNarrow || (all.length + 2) * actionHeight < layout.size.height
+  const offers = !isOpen ? first : hasRoomForAll ? all : more
   const tabIndex = owner === null ? undefined : -1
   function choose(offer: Offer): void {
     const opener =
