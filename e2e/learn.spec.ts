@@ -127,16 +127,16 @@ for (const viewport of [
     const placesIn = async (root: 'lesson-frame' | 'root') => ({
       sentence: await learn.places(root, 'sentence'),
       picture: [...(await learn.places(root, 'servers')), ...(await learn.places(root, 'entries'))],
-      labelCount: (await learn.places(root, 'labels')).length / 2,
+      rowsWithWords: (await learn.places(root, 'words')).length / 2,
     })
     const early = await placesIn('lesson-frame')
     sendApp()
     await expect(learn.earlyText).toHaveCount(0)
-    const { sentence, picture, labelCount } = await placesIn('root')
+    const { sentence, picture, rowsWithWords } = await placesIn('root')
     expect(sentence).toEqual(early.sentence.map((place) => expect.closeTo(place, -1)))
     // One drawing is scaled to every window, so its parts may be up to 50 pixels away.
     expect(picture).toEqual(early.picture.map((place) => expect.closeTo(place, -2)))
-    expect(early.labelCount).toBeGreaterThanOrEqual(labelCount)
+    expect(early.rowsWithWords).toBeGreaterThanOrEqual(rowsWithWords)
   })
 
 test('an exercise takes no notes before it can keep them', async ({ page, learn }) => {

@@ -143,9 +143,9 @@ export class Learn {
   /** The middles of some parts, as x, y, x, y…, in the early page or in the app's. */
   async places(
     page: 'lesson-frame' | 'root',
-    parts: 'servers' | 'entries' | 'labels' | 'sentence',
+    parts: 'servers' | 'entries' | 'words' | 'sentence',
   ): Promise<readonly number[]> {
-    const attribute = { servers: 'place', entries: 'entry', labels: 'note', sentence: 'sentence' }
+    const attribute = { servers: 'place', entries: 'entry', words: 'words', sentence: 'sentence' }
     return this.page
       .locator(`#${page} [data-${attribute[parts]}]`)
       .filter({ visible: true })

@@ -125,10 +125,15 @@ function draw(frame: HTMLElement, markup: Markup, step: StepStill): void {
 }
 
 /** Gives an element the size that it was drawn for, and scales it into the middle of the room that the page gave it. */
-function scaleToFit({ style, offsetWidth, offsetHeight }: HTMLElement, size: Size): void {
+function scaleToFit(drawing: HTMLElement, size: Size): void {
+  const { style, offsetWidth, offsetHeight } = drawing
+  const scale = Math.min(offsetWidth / size.width, offsetHeight / size.height)
   style.flex = 'none'
   style.width = `${size.width}px`
   style.height = `${size.height}px`
   style.margin = `${(offsetHeight - size.height) / 2}px ${(offsetWidth - size.width) / 2}px`
-  style.scale = String(Math.min(offsetWidth / size.width, offsetHeight / size.height))
+  style.scale = String(scale)
+  // In a wide room beside a ring, the rows begin at the left edge.
+  if (offsetWidth > size.width && drawing.matches('[data-view=both] section'))
+    style.translate = `${(scale * size.width - offsetWidth) / 2}px`
 }
