@@ -60,6 +60,26 @@ export class Share {
     }
   }
 
+  /** Copies the picture from the dialog, and returns the size of the PNG on the clipboard. */
+  async copyPng(): Promise<{ readonly width: number; readonly height: number }> {
+    await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await this.unfold('Save as a file')
+    await this.page.getByRole('button', { name: 'Copy as PNG' }).click()
+    await this.page.getByRole('paragraph').getByText('The picture is copied.').first().waitFor()
+    return this.page.evaluate(async () => {
+      const [item] = await navigator.clipboard.read()
+      if (item === undefined) throw new Error('The clipboard is empty.')
+      const { width, height } = await createImageBitmap(await item.getType('image/png'))
+      return { width, height }
+    })
+  }
+
+  /** The words that an SVG file draws, without the run that it contains. */
+  wordsOf({ text }: Dropped): string {
+    const texts = text.matchAll(/<text\b[^>]*>([^<]*)<\/text>/gu)
+    return Array.from(texts, ([, words = '']) => words.trim()).join(' ')
+  }
+
   async pick(file: Dropped): Promise<void> {
     await this.page
       .getByLabel('Run or scenario to open')
