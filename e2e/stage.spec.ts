@@ -8,7 +8,7 @@ test('a server stays where it is dragged, until all are arranged as a ring, and 
   await raft.openWithLeader()
   await expect(view.button('Arrange as a ring')).toHaveCount(0)
   const inRing = await stage.placeOf('S2')
-  const place = { x: inRing.x + 60, y: inRing.y + 40 }
+  const place = { x: inRing.x - 60, y: inRing.y + 40 }
   await stage.drag('S2', place)
   await expect(view.server('S2')).toHaveAttribute('aria-pressed', 'false')
 
@@ -68,7 +68,8 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   for (const [i, key] of ['Home', 'ArrowRight'].entries()) {
     await strip.press(key)
     await expect(strip).toHaveAttribute('aria-valuenow', `${i + 1}`)
-    await expect(stage.commandsInLogOf('S1')).toHaveText(commands)
+    // Once the first entry is folded, the fold takes the room of one command.
+    await expect(stage.commandsInLogOf('S1')).toHaveText(commands.slice(0, 4 - i))
   }
   const firstIndexes = await stage.dragAlongLogStrip()
   expect(firstIndexes).toEqual(firstIndexes.toSorted((a, b) => a - b))

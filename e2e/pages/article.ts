@@ -37,7 +37,8 @@ export class Framed {
   }
 
   server(id: string): Locator {
-    return this.frame.getByRole('button', { name: new RegExp(`^${id}\\b`) })
+    const ring = this.frame.getByRole('group', { name: 'Servers' })
+    return ring.getByRole('button', { name: new RegExp(`^${id}\\b`) })
   }
 
   entry(server: string, index: number): Locator {
