@@ -16,7 +16,13 @@ export function Arrow({ message, standing: { way, end } }: ArrowProps) {
   const tint = useMessageTint(message.term)
   if (end === null) return null
   return (
-    <g data-arrow={end} data-from={message.from} data-to={message.to} data-tint={tint}>
+    <g
+      data-arrow={end}
+      data-from={message.from}
+      data-to={message.to}
+      data-tint={tint}
+      data-refusal={message.tags[0]?.isYes === false}
+    >
       <path className={styles.way} d={pathOf(way)} />
       <path d={end === 'head' ? headOf(way, 0.65 * font) : crossOf(way, 0.42 * font)} />
     </g>

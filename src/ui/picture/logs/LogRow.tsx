@@ -246,12 +246,19 @@ export function LogAxis({
     smallWidth(String(grid.end), layout) + 4 > Math.max(layout.narrow, Math.min(...widths))
   const indexes = columns.map((column, i) => {
     const width = widths[i] ?? 0
-    if (column.type !== 'entries')
+    if (column.type !== 'entries') {
+      const folded = column.type === 'fold' ? rangeText(1, grid.firstSeen - 1) : ''
       return (
-        <td key={i} role="gridcell" style={{ width: rem(width) }}>
-          {column.type === 'fold' && rangeText(1, grid.firstSeen - 1)}
+        <td
+          key={i}
+          role="gridcell"
+          style={{ width: rem(width) }}
+          data-fold={folded === '' ? undefined : true}
+        >
+          {smallWidth(folded, layout) <= width && folded}
         </td>
       )
+    }
     const { first, last } = column
     const text =
       model.reference && first > 1 && first === model.start ? `≤${last}` : rangeText(first, last)

@@ -79,12 +79,14 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const view = scroll.isFollowing ? span : plan.spanFrom(scroll.first)
   const places = placesFrom(view, scroll.first, scroll.isFollowing ? pinned : [])
   const { columns, rows, wishesIn } = plan.drawnIn(places)
-  const widths = shareWidth(wishesIn(plan.layout), plan.forColumns, step)
-  const spare = widths.reduce((left, width) => left - width, plan.forColumns)
+  const leastAside = view === span ? plan.aside : plan.forGhosts
+  const forColumns = room.width - widthBeside(plan.layout) - leastAside
+  const widths = shareWidth(wishesIn(plan.layout), forColumns, step)
+  const spare = forColumns - sumOf(widths)
   const layout = widenValues(plan.layout, model, spare)
   const taken = widths.reduce((sum, width) => sum + width, widthBeside(layout))
   // The words get what the entries leave.
-  const aside = model.isCentred === true ? plan.aside : Math.max(plan.aside, room.width - taken)
+  const aside = model.isCentred === true ? plan.aside : Math.max(leastAside, room.width - taken)
   const lineHeight = lineHeightIn(model.content, room)
 
   const isInView = (index: number) => places.includes(columnOf(index))
@@ -152,25 +154,27 @@ function planGrid(model: LogsModel, room: Size) {
   // Its words take more lines, if that is enough.
   const areWrapped = fit === fitWhole && besideAll >= leastWordsWidth
   const forWords = areWrapped ? Math.min(wordsWidth, besideAll) : wordsWidth
-  const aside = Math.max(forWords, asideWidth(model.rows, layout, hasNotes))
+  const forGhosts = asideWidth(model.rows, layout, hasNotes)
+  const aside = Math.max(forWords, forGhosts)
   const forColumns = room.width - widthBeside(layout) - aside
   const fitsAll = isAll && sumOf(least) <= forColumns
   const fold = foldWidth(model.end, layout)
-  const seenOf = (some: readonly Wish[], folds: number) =>
-    Math.max(leastSeen, columnsWithTexts(forColumns - folds * fold, some))
-  const span = { start, end, seen: fitsAll ? end - start + 1 : seenOf(wishes.toReversed(), 1) }
-  // One more column stands for all later ones.
-  const spanFrom = (first: number) =>
-    first >= lastPage(span)
-      ? span
-      : {
-          ...span,
-          seen: Math.min(
-            seenOf(drawnFrom(first).wishesIn(layout), first > start ? 2 : 1) + 1,
-            end - first,
-          ),
-        }
-  return { layout, span, spanFrom, aside, hasNotes, forColumns, columnOf, indexOf, drawnIn }
+  const seenOf = (some: readonly Wish[], width: number) =>
+    Math.max(leastSeen, columnsWithTexts(width, some))
+  const span = {
+    start,
+    end,
+    seen: fitsAll ? end - start + 1 : seenOf(wishes.toReversed(), forColumns - fold),
+  }
+  const spanFrom = (first: number) => {
+    if (first >= lastPage(span)) return span
+    // The words are about the newest entries, so older ones take their room.
+    const width = forColumns + aside - forGhosts - (first > start ? 2 : 1) * fold
+    // One more column stands for all later ones.
+    const seen = seenOf(drawnFrom(first).wishesIn(layout), width) + 1
+    return { ...span, seen: Math.min(seen, end - first) }
+  }
+  return { layout, span, spanFrom, aside, forGhosts, hasNotes, columnOf, indexOf, drawnIn }
 }
 
 type WishesIn = (layout: LogLayout) => readonly Wish[]
