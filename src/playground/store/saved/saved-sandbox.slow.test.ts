@@ -14,6 +14,7 @@ import { recordRuleRun } from '../../debug/rules/rule-run'
 import { storyOf } from '../../story/story'
 import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
 import { stubBrowser } from '../../testing/stub-browser'
+import { keptBranchesStore } from '../kept-branches-store'
 import { openSaved } from './open-saved'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
@@ -363,4 +364,14 @@ it('stores the own branch once it has a name, so that it outlasts a new cluster'
   const { cluster, storedNames } = await openUsedPage()
   cluster.rename(cluster.state().own, 'mine')
   await expect.poll(storedNames).toEqual(['mine'])
+})
+
+it('a page that has ended no longer changes the list of stored branches', async () => {
+  const { cluster, crash: end, storedNames, store } = await openUsedPage()
+  end()
+  cluster.rename(cluster.state().own, 'mine')
+  await expect.poll(storedNames).toEqual(['mine'])
+  // This read ends after the page's own.
+  await store.list()
+  expect(keptBranchesStore.getState().branches).toEqual([])
 })

@@ -55,8 +55,10 @@ export async function openSavedSandbox(
   let actedIn = ''
 
   async function onWritten(deleted: readonly KeptBranch[]): Promise<void> {
-    if (store !== null)
-      keptBranchesStore.setState({ branches: await store.list(), read: store.read })
+    const branches = await store?.list()
+    if (options.signal.aborted) return
+    if (store !== null && branches !== undefined)
+      keptBranchesStore.setState({ branches, read: store.read })
     if (deleted.length > 0) addNotice(clusterStore, deletedWords(deleted), 'info')
   }
 
