@@ -127,7 +127,7 @@ export function copiesKnownTo(
   const count = countOf(
     configuration,
     isCounted,
-    (counted) => `${counted} ${copies}, of an old term`,
+    (counted) => `${counted} ${copies}, but of an old term`,
   )
   // The numbers alone would say that a majority is enough.
   return { ...count, counted: `${count.counted}, old` }

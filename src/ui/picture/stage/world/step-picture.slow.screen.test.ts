@@ -156,7 +156,7 @@ it('the leader’s count says that an entry of an old term must wait', async () 
   await goTo('S2 may not commit x=1 yet')
   expect(await shownTexts('[data-words=S2]', 1, '3 of 5')).toMatchInlineSnapshot(`
     [
-      "3 of 5 confirmed, of an old term",
+      "3 of 5 confirmed, but of an old term",
     ]
   `)
 })
