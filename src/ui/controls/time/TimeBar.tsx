@@ -1,4 +1,4 @@
-import { useLayoutEffect, type ReactNode } from 'react'
+import { useLayoutEffect, useRef, type ReactNode } from 'react'
 
 import type { Move } from '../../../playground/debug/debugger'
 import { timeActions } from '../../actions/time-actions'
@@ -6,7 +6,6 @@ import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { rem, textScale } from '../../parts/text-scale'
-import { useSize } from '../../parts/use-size'
 import { useSpokenSentence } from '../../parts/use-spoken'
 import styles from './Transport.module.css'
 import type { Moves } from './player'
@@ -138,10 +137,8 @@ interface SentenceProps {
 /** The large sentence. Its box has a fixed height, so a long sentence is set smaller. */
 export function Sentence({ text, note, isRunning }: SentenceProps) {
   useSpokenSentence(text, { isRunning })
-  const [box, size] = useSize<HTMLDivElement>()
-  useLayoutEffect(() => {
-    return box.current === null ? undefined : fitBeforePaint(box.current)
-  }, [box, size, text, note])
+  const box = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => (box.current === null ? undefined : keepFitted(box.current)), [text, note])
   return (
     <div ref={box} className={styles.sentence}>
       <p data-testid="sentence">
@@ -152,18 +149,16 @@ export function Sentence({ text, note, isRunning }: SentenceProps) {
   )
 }
 
-/** An observer is first called after the frame's own layout, so none is forced. Returns a function that cancels it. */
-function fitBeforePaint(box: HTMLElement): () => void {
-  box.style.fontSize = ''
-  const observer = new ResizeObserver(() => {
-    observer.disconnect()
-    shrinkToFit(box)
-  })
-  observer.observe(box)
+/** An observer is first called after the frame's own layout, so none is forced. Returns a function that stops it. */
+function keepFitted(box: HTMLElement): () => void {
+  const observer = new ResizeObserver(() => shrinkToFit(box))
+  // A scroll bar comes and goes with the font, and would change the content box.
+  observer.observe(box, { box: 'border-box' })
   return () => observer.disconnect()
 }
 
 function shrinkToFit(box: HTMLElement): void {
+  box.style.fontSize = ''
   let size = Number.parseFloat(getComputedStyle(box).fontSize) / textScale()
   while (box.scrollHeight > box.clientHeight + 1 && size > leastFontSize) {
     size = Math.max(leastFontSize, size - 2)
