@@ -1,6 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react'
 import { useShallow } from 'zustand/shallow'
 
+/** Its state is a new object after every change that a selector can see. */
 export interface ReadableStore<S> {
   readonly getState: () => S
   readonly subscribe: (listener: () => void) => () => void

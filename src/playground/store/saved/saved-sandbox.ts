@@ -55,10 +55,7 @@ export async function openSavedSandbox(
   let actedIn = ''
 
   async function onWritten(deleted: readonly KeptBranch[]): Promise<void> {
-    const branches = await store?.list()
-    if (options.signal.aborted) return
-    if (store !== null && branches !== undefined)
-      keptBranchesStore.setState({ branches, read: store.read })
+    if (store !== null) await listBranches(store, options.signal)
     if (deleted.length > 0) addNotice(clusterStore, deletedWords(deleted), 'info')
   }
 
@@ -111,6 +108,12 @@ export async function openSavedSandbox(
 
   if (isReopened && left.at(-1)?.isActedIn === true) await followUser()
   return { followUser }
+}
+
+/** The list belongs to the module, so a page that has ended must leave it alone. */
+async function listBranches(store: Store, signal: AbortSignal): Promise<void> {
+  const branches = await store.list()
+  if (!signal.aborted) keptBranchesStore.setState({ branches, read: store.read })
 }
 
 /** The own branch is saved with the last runs. If it is also among the stored ones, it is kept up to date there, because those outlast a new cluster. */

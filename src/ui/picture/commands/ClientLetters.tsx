@@ -28,7 +28,10 @@ export function ClientLetters() {
     const place = letters
       .filter(([, other]) => other.server === server)
       .findIndex(([each]) => each === key)
-    const at = server === null || place >= maxPerServer ? null : layout.dockOf(server, place)
+    const at =
+      server === null || place >= maxPerServer
+        ? null
+        : layout.dockOf(server, place, peerName(client).length)
     if (server === null || at === null) return null
     return (
       // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- A shortcut for the mouse. Keys reach the client by its line.

@@ -22,8 +22,8 @@ export interface StageLayout {
   lane(from: Peer, to: Peer): Lane | null
   /** The line between the centres of two servers. */
   line(a: Peer, b: Peer): Lane | null
-  /** Where the letter of a server's client stands: on the outer rim of its disc. `place` counts the clients there. */
-  dockOf(server: string, place: number): Point | null
+  /** Where the letter of a server's client stands: on the outer rim of its disc. `place` counts the clients there, and `letters` is the length of its name. */
+  dockOf(server: string, place: number, letters: number): Point | null
   /** Whether two servers have seats next to each other, so that the way between them is short. */
   areNeighbours(a: Peer, b: Peer): boolean
   placeAt(spot: Spot): Point
@@ -66,7 +66,7 @@ export function layoutStage(
     servers: places,
     links: servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b }))),
     line,
-    dockOf: (server, place) => dockOf(seats, server, place),
+    dockOf: (server, place, letters) => dockOf(seats, server, place, letters),
     areNeighbours: (a, b) => servers.length > 3 && seatsApart(seats, a, b) === 1,
     placeAt,
     spotAt: ({ x, y }) => ({ x: partOf(x - edge, room.x), y: partOf(y - edge, room.y) }),
@@ -115,14 +115,20 @@ function outwardsOf({ size }: Seats, { x, y }: Point): Point {
   return { x: x < size.width / 2 - 1 ? -1 : 1, y: y < size.height * 0.6 ? -1 : 1 }
 }
 
-function dockOf(seats: Seats, server: string, place: number): Point | null {
+function dockOf(seats: Seats, server: string, place: number, letters: number): Point | null {
   const at = seats.places.get(server)
   if (at === undefined) return null
   const out = outwardsOf(seats, at)
   const away = seats.radius + 0.85 * seats.font
   // High on the upper seats and low on the others, clear of the disc's words.
   const turn = (out.y < 0 ? 0.75 : 0.6) - (place * 1.9 * seats.font) / away
-  return { x: at.x + out.x * away * Math.cos(turn), y: at.y + out.y * away * Math.sin(turn) }
+  // A longer name grows away from the disc.
+  const grown = 0.28 * seats.font * (letters - 1)
+  const x = at.x + out.x * (away * Math.cos(turn) + grown)
+  return {
+    x: within(x, seats.size.width, grown + 0.6 * seats.font),
+    y: at.y + out.y * away * Math.sin(turn),
+  }
 }
 
 /** A client's messages come from the corner: from the side to a server at the top or the bottom, and else from above or below. */

@@ -29,7 +29,7 @@ export interface LogCellProps extends Omit<EntryCellProps, 'children'> {
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { id, index, state, text, subtitle, leader, matchIndex, nextIndex, label } = props
   const hasEntry = props.mark === 'gone' || (state !== 'snapshot' && state !== null)
-  // The header says what a snapshot in one low cell covers.
+  // One low cell has no room for a snapshot's second text.
   const hasRoom = props.form !== 'flat' || (props.span ?? 1) > 1
   const small = subtitle ? <small>{subtitle}</small> : null
   return (

@@ -246,19 +246,9 @@ export function LogAxis({
     smallWidth(String(grid.end), layout) + 4 > Math.max(layout.narrow, Math.min(...widths))
   const indexes = columns.map((column, i) => {
     const width = widths[i] ?? 0
-    if (column.type !== 'entries') {
-      const folded = column.type === 'fold' ? rangeText(1, grid.firstSeen - 1) : ''
-      return (
-        <td
-          key={i}
-          role="gridcell"
-          style={{ width: rem(width) }}
-          data-fold={folded === '' ? undefined : true}
-        >
-          {smallWidth(folded, layout) <= width && folded}
-        </td>
-      )
-    }
+    if (column.type === 'fold') return <FoldHead key={i} grid={grid} width={width} />
+    if (column.type !== 'entries')
+      return <td key={i} role="gridcell" style={{ width: rem(width) }} />
     const { first, last } = column
     const text =
       model.reference && first > 1 && first === model.start ? `≤${last}` : rangeText(first, last)
@@ -311,5 +301,14 @@ export function LogAxis({
         )}
       </tr>
     </thead>
+  )
+}
+
+function FoldHead({ grid, width }: { readonly grid: Grid; readonly width: number }) {
+  const text = rangeText(1, grid.firstSeen - 1)
+  return (
+    <td role="gridcell" style={{ width: rem(width) }} data-fold>
+      {smallWidth(text, grid.layout) <= width && text}
+    </td>
   )
 }

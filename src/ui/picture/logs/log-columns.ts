@@ -188,7 +188,8 @@ export function asideWidth(
     const more = aside.more === undefined ? [] : [` ${aside.more}`]
     const lines = hasNotes || needsNote(aside) ? noteLines(aside, layout) : more
     const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
-    return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
+    const margins = (note === 0 ? 1 : 2) * layout.gap
+    return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + margins)
   })
   return Math.max(0, ...widths)
 }

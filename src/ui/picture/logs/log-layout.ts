@@ -104,6 +104,9 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
   const small = smallFont(font)
   const widthOf = (length: number, letter: number) =>
     length === 0 ? 0 : Math.ceil(length * letter + font)
+  const values = widthOf(content.valuesLength, valueLetter(font))
+  // A low row says on one line that there are “none yet”.
+  const leastValues = form === 'flat' ? Math.ceil(4.4 * small) : 0
   const heads = {
     none: 0,
     name: 1.9 + 0.62 * Math.max(2, content.nameLength ?? 0),
@@ -114,7 +117,7 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
     form,
     font,
     head: Math.ceil(heads[content.head] * font),
-    values: widthOf(content.valuesLength, valueLetter(font)),
+    values: values === 0 ? 0 : Math.max(values, leastValues),
     valuesLength: content.valuesLength,
     notes: widthOf(content.notesLength, 0.55 * small),
     wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,

@@ -168,7 +168,7 @@ function planGrid(model: LogsModel, room: Size) {
   }
   const spanFrom = (first: number) => {
     if (first >= lastPage(span)) return span
-    // The words are about the newest entries, so older ones take their room.
+    // Whoever scrolls back wants to read entries, so these take the room of the words.
     const width = forColumns + aside - forGhosts - (first > start ? 2 : 1) * fold
     // One more column stands for all later ones.
     const seen = seenOf(drawnFrom(first).wishesIn(layout), width) + 1

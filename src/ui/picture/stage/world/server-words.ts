@@ -120,12 +120,13 @@ function voteOf(id: ServerId, { world, spec, step }: Told): Phrase | null {
 /** Whether a voter's no is on its way or has arrived. The story also knows of answers that come later. */
 function hasRefused(
   voter: ServerId,
-  { server, term, isPreVote }: Candidacy,
+  { server, term, isPreVote, ballots }: Candidacy,
   world: World,
 ): boolean {
   const raft = world.servers[server]?.server?.raft
   if (raft === undefined || raft.role.type === 'follower') return false
   if (raft.currentTerm + Number(isPreVote) !== term) return false
+  if (ballots[voter]?.type === 'granted' || ballots[voter]?.type === 'counted') return false
   const type = isPreVote ? 'PreVoteResponse' : 'RequestVoteResponse'
   const isNo = flightsOf(world).some(({ message, from, to }) => {
     if (from !== voter || to !== server || message.type !== type) return false

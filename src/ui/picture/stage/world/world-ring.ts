@@ -16,13 +16,14 @@ type Refine = (ring: RingModel, state: ClusterState) => Partial<RingModel>
 /** Follows the moment that the stores show. By itself it has only servers and links, which is all that the first page needs. */
 export function worldRing(stores: Stores, refine?: Refine): RingStore {
   const { clusterStore, viewStore } = stores
-  let last: { state: ClusterState; view: unknown; ring: RingModel } | undefined
+  let last: { state: ClusterState; view: unknown; windows: unknown; ring: RingModel } | undefined
   return {
     getState() {
       const [state, view] = [clusterStore.getState(), viewStore.getState()]
-      if (last?.state !== state || last.view !== view) {
+      const windows = windowsStore.getState()
+      if (last?.state !== state || last.view !== view || last.windows !== windows) {
         const ring = ringOf(stores)
-        last = { state, view, ring: { ...ring, ...refine?.(ring, state) } }
+        last = { state, view, windows, ring: { ...ring, ...refine?.(ring, state) } }
       }
       return last.ring
     },
