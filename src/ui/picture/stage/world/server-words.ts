@@ -37,7 +37,10 @@ export function serverWords(id: ServerId, told: Told): RowWords {
   const change = parts.has('roles') ? serverChanges(step.before, world)[id] : undefined
   const phrases = [
     told.showsCommitIndex === true && slot.server && `commitIndex ${slot.server.raft.commitIndex}`,
-    isRetrySkipped(world, id, step) && 'a retry: not executed again',
+    isRetrySkipped(world, id, step) && {
+      text: 'a retry: not executed again',
+      short: 'not run again',
+    },
     change && ({ text: change, tone: 'strong' } as const),
     standingWord(world, id, parts),
     vote,
