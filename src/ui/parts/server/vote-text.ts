@@ -40,7 +40,7 @@ function isStillAsked(world: World, id: ServerId, term: number): boolean {
 }
 
 /** Whether a server can be asked for its vote in a later term. A pre-candidate asks for the term after its own. */
-function hasLaterCandidate(world: World, id: ServerId, term: number): boolean {
+export function hasLaterCandidate(world: World, id: ServerId, term: number): boolean {
   return Object.values(world.servers).some((slot) => {
     if (slot.server === null || !isLinked(world, slot.id, id)) return false
     const { role, currentTerm } = slot.server.raft

@@ -33,7 +33,7 @@ export interface RingModel {
   readonly isPlayed?: () => boolean
   /** The messages that their link has just lost. */
   readonly lost?: () => readonly RingFlight[]
-  /** The messages that are over but stay in the picture of their step: lost ones, and the replies that made a majority. */
+  /** The messages that are over but stay in the picture of their step: lost ones, and those that decided it. */
   readonly ended?: () => readonly RingMessage[]
   readonly selection?: Selection | null
   /** Takes a click on a server or a link. Without it, they are only pictures. */

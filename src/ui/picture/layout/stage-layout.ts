@@ -24,6 +24,8 @@ export interface StageLayout {
   line(a: Peer, b: Peer): Lane | null
   /** Where the letter of a server's client stands: on the outer rim of its disc. `place` counts the clients there, and `letters` is the length of its name. */
   dockOf(server: string, place: number, letters: number): Point | null
+  /** The middle of the word beside each server: above the upper ones, and below the others. Empty beside rows. */
+  readonly captions: ReadonlyMap<string, Point>
   /** Whether two servers have seats next to each other, so that the way between them is short. */
   areNeighbours(a: Peer, b: Peer): boolean
   placeAt(spot: Spot): Point
@@ -67,6 +69,7 @@ export function layoutStage(
     links: servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b }))),
     line,
     dockOf: (server, place, letters) => dockOf(seats, server, place, letters),
+    captions: hasCaptions ? captionsOf(seats) : new Map(),
     areNeighbours: (a, b) => servers.length > 3 && seatsApart(seats, a, b) === 1,
     placeAt,
     spotAt: ({ x, y }) => ({ x: partOf(x - edge, room.x), y: partOf(y - edge, room.y) }),
@@ -84,6 +87,15 @@ interface Seats {
   readonly radius: number
   /** In the order of the ring. */
   readonly places: ReadonlyMap<string, Point>
+}
+
+function captionsOf({ places, size, radius, font }: Seats): ReadonlyMap<string, Point> {
+  return new Map(
+    Array.from(places, ([id, { x, y }]) => {
+      const side = y < size.height / 2 ? -1 : 1
+      return [id, { x, y: y + side * (radius + 1.45 * font) }]
+    }),
+  )
 }
 
 function seatsApart({ places }: Seats, a: Peer, b: Peer): number {

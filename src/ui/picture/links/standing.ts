@@ -192,6 +192,7 @@ function isFree(box: Box, { layout, written }: Scene): boolean {
     )
   return (
     [...layout.servers.values()].every((server) => gapTo(server) >= layout.disc / 2) &&
+    [...layout.captions.values()].every((at) => gapTo(at, 8 * layout.font, layout.font) > 0) &&
     written.every(({ box: other }) => gapTo(other, other.width, other.height) > 0)
   )
 }

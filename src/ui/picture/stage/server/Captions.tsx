@@ -5,7 +5,7 @@ import { useFrameStore } from '../../../parts/use-frame-store'
 import { useStage } from '../../layout/stage-context'
 import styles from './ServerNode.module.css'
 
-/** One short word for each server of a ring without rows: above the upper ones, and below the others. */
+/** One short word for each server of a ring without rows. */
 export function Captions({ after }: { readonly after?: (id: ServerId) => ReactNode }) {
   return [...useStage().layout.servers.keys()].map(serverId).map((id) => (
     <Caption key={id} id={id}>
@@ -19,9 +19,7 @@ function Caption({ id, children }: { readonly id: ServerId; readonly children: R
   const { ring, layout } = useStage()
   const word = useFrameStore(ring, ({ captionOf }) => captionOf?.(id) ?? '')
   const { size, disc, font } = layout
-  const { x = 0, y = 0 } = layout.servers.get(id) ?? {}
-  const isAbove = y < size.height / 2
-  const top = y + (isAbove ? -1 : 1) * (disc / 2 + 1.45 * font)
+  const { x = 0, y: top = 0 } = layout.captions.get(id) ?? {}
   // Near an edge it reaches inwards, so that it stays on the stage however long it is.
   const shift = Math.min(x, size.width - x) < 4.5 * font ? Math.sign(size.width / 2 - x) : 0
   const left = x - (shift * disc) / 2

@@ -8,7 +8,7 @@ import { activeFaults } from '../../../actions/active-faults'
 import { isLeader } from '../../../actions/server-actions'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { roleWords, serverView } from '../../../parts/server/server-view'
-import { isCampaign, voteText } from '../../../parts/server/vote-text'
+import { hasLaterCandidate, isCampaign, voteText } from '../../../parts/server/vote-text'
 import type { Step } from '../../layout/stage-context'
 import type { Phrase, RowWords } from '../../logs/logs-model'
 import { fateOf } from './entry-fate'
@@ -101,7 +101,11 @@ function voteOf(id: ServerId, { world, spec, step }: Told): Phrase | null {
   const isElection = showsOldVotes || isCampaign(world) || subject?.type === 'election'
   if (view === null || view.tally !== '' || !spec.parts.has('roles') || !isElection) return null
   const candidacies = subject?.type === 'election' ? subject.candidacies : []
-  const refused = candidacies.findLast((each) => hasRefused(id, each, world))
+  // Beside the candidate of a later term, an earlier no would be read as the answer to it.
+  const isOutdated = (term: number) => hasLaterCandidate(world, id, term)
+  const refused = candidacies.findLast(
+    (each) => hasRefused(id, each, world) && !isOutdated(each.term),
+  )
   const vote = voteText(world, id, showsVotes(spec, step, view.term))
   // Where candidates compete, each vote refuses the others.
   const isForRival = candidacies.some(
@@ -111,11 +115,11 @@ function voteOf(id: ServerId, { world, spec, step }: Told): Phrase | null {
     return { ...refusalOf(refused.ballots[id]), tone: 'bad' }
   if (vote !== '') return { text: vote }
   const hasSaidNo = Object.values(world.servers).some(({ server }) => {
-    const { role, currentTerm } = server?.raft ?? {}
+    if (server === null || isOutdated(server.raft.currentTerm)) return false
+    const { role, currentTerm } = server.raft
     // A lesson that shows a winner's tally also shows who refused it.
-    const isTallied =
-      role?.type === 'leader' && spec.parts.has('tally') && currentTerm === view.term
-    return (role?.type === 'candidate' || isTallied) && role.votes[id] === false
+    const isTallied = role.type === 'leader' && spec.parts.has('tally') && currentTerm === view.term
+    return (role.type === 'candidate' || isTallied) && role.votes[id] === false
   })
   return hasSaidNo ? { text: 'refused', tone: 'bad' } : null
 }

@@ -62,7 +62,7 @@ function isAbout(message: Message, subject: Subject, world: World): boolean {
 
 /**
  * Whether the picture stands at a step whose sentence is not about this message, so that it is only a dot. `isDecided`
- * tells that the step is a win or a commit.
+ * tells that the step is a win, a commit or a leader's end.
  */
 export function isBesideStep(
   flight: InFlight,

@@ -96,6 +96,19 @@ deliver RVR S3>S1`)
     await seesTexts('[aria-label^=Arrived]', ['vote'])
   })
 
+  it('says no more that a voter has refused, once a later election has begun', async () => {
+    await openInDetail(`cluster S1 S2 S3 S4
+ready
+timeout S1
+timeout S3
+deliver RV S1>S2
+deliver RV S3>S4
+settle
+timeout S3`)
+    await seesTexts(counts, ['2 of 4 votes', '1 of 4 votes'])
+    await seesTexts('[data-words=S4]', [''])
+  })
+
   it('says that a timeout has begun it, but not after a handover', async () => {
     const { goTo } = await openInDetail(`${elected}settle\ntransfer S1>S2\nsettle`)
     await goTo('S1 begins term 1')
@@ -428,4 +441,18 @@ it('shows all messages that a step drops, although a substep comes between them'
   viewStore.setState({ grain: 'substep' })
   await cluster.goTo(story.find(({ title }) => title === '3 messages are dropped')?.event ?? 0)
   await seesTexts('[data-lost]', ['x=2', 'x=2', 'x=2'])
+})
+
+it('a leader that steps down has the arrow of the server that told it, and no other', async () => {
+  const { goTo } = await openInDetail(`${elected}settle
+part S1|S2,S3,S4,S5
+timeout S2
+settle
+heal
+hb S1
+deliver AE
+deliver AER S4>S1`)
+  await goTo('S1 steps down')
+  await seesTexts('[aria-label^=Arrived]', ['term 2'])
+  expect(arrows()).toEqual(['S4 | S1 | head'])
 })

@@ -14,6 +14,7 @@ import {
 import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
+import { deposingMessage } from './deposing-message'
 import { majorityReplies } from './majority-replies'
 import { isBesideStep, lostInStep, wordInStep } from './step-messages'
 
@@ -73,7 +74,8 @@ export function createTraffic(
   return ({ perMille }, state) => {
     const { world, lost } = state
     if (world === null) return {}
-    const replies = () => (perMille === 0 ? repliesIn(world) : [])
+    const arrived =
+      perMille === 0 ? [...repliesIn(world), ...deposingMessage(state, step, spec)] : []
     return {
       flights() {
         const flights = drawnFlights(world, perMille)
@@ -84,7 +86,7 @@ export function createTraffic(
           // The mark of a late reply could contradict the outcome on the client's line.
           const isPlain = quiet.get(flight.id) === true || isLateReply(flight, world)
           // While time runs, a step's moment passes, and a message must not change its shape for it.
-          const isBeside = perMille === 0 && isBesideStep(flight, step, world, replies().length > 0)
+          const isBeside = perMille === 0 && isBesideStep(flight, step, world, arrived.length > 0)
           const isDot = (word === '' && isPlain) || isBeside
           const isNamed = hasNames && perMille === 0
           return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
@@ -103,7 +105,7 @@ export function createTraffic(
           .map((flight) => lostDrawingOf(flight, world, isQuiet(flight, null)))
       },
       ended: () => [
-        ...replies(),
+        ...arrived,
         ...struckIn(state, perMille).map((flight) => lostDrawingOf(flight, world, false)),
       ],
     }
