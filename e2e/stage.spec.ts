@@ -69,7 +69,7 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
     await strip.press(key)
     await expect(strip).toHaveAttribute('aria-valuenow', `${i + 1}`)
     // Once the first entry is folded, the fold takes the room of one command.
-    await expect(stage.commandsInLogOf('S1')).toHaveText(commands.slice(0, 4 - i))
+    await expect(stage.commandsInLogOf('S1')).toHaveText(commands.slice(0, 8 - i))
   }
   const firstIndexes = await stage.dragAlongLogStrip()
   expect(firstIndexes).toEqual(firstIndexes.toSorted((a, b) => a - b))
