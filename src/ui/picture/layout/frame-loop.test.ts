@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 
 import { emptyClusterState, type ClusterState } from '../../../playground/store/cluster-store'
@@ -41,6 +41,7 @@ function openStage(perMille: number) {
   )
   loop.add(() => seen.draws++, 100)
   const stop = loop.start({} as Element)
+  onTestFinished(stop)
   const setInView = (isIntersecting: boolean) => observe([{ isIntersecting }])
   setInView(true)
   /** The frames and draws since the last call, after one more second. */
