@@ -4,8 +4,7 @@ import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useStage } from '../layout/stage-context'
 import styles from './Clients.module.css'
-import { useShownCommands } from './ShownCommands'
-import { useIsWrong } from './use-is-wrong'
+import { useIsWrong, useShownCommands } from './ShownCommands'
 
 /** More letters would reach the ring's links. */
 const maxPerServer = 3

@@ -9,8 +9,7 @@ import { logRestMs } from '../logs/log-view'
 import { commandsInLines } from './client-lines'
 import styles from './Clients.module.css'
 import type { CommandView } from './command-view'
-import { useShownCommands } from './ShownCommands'
-import { useIsWrong } from './use-is-wrong'
+import { useIsWrong, useShownCommands } from './ShownCommands'
 
 /** So many fixed lines below the rows, each with a client's command and its outcome. Those that wait without a line are counted. */
 export function ClientLines({ lines }: { readonly lines: number }) {

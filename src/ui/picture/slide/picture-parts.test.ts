@@ -17,7 +17,7 @@ import { compareLogs } from '../message-card/comparison'
 import { lookedAt } from '../message-card/looked-at'
 import { legendOf, marksIn } from '../stage/world/PictureKey'
 import { serverWords } from '../stage/world/server-words'
-import { spokenOnSlide } from '../stage/world/slide-labels'
+import { spokenOnSlide } from '../stage/world/server-notes'
 import { specOf } from './picture-spec'
 
 const led = `cluster S1 S2 S3; spare S4; node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1

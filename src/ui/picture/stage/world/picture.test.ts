@@ -13,7 +13,7 @@ import { usualSpec } from '../../../parts/picture-context'
 import { scenarioCommands } from '../../commands/client-requests'
 import { commandViewOf } from '../../commands/command-view'
 import { serverChanges } from './server-words'
-import { isNewVoter, standingWord } from './slide-labels'
+import { isNewVoter, standingWord } from './server-notes'
 
 /** The page's stores after S1 was elected and these lines have run. */
 async function after(lines: string) {

@@ -13,7 +13,7 @@ import type { Step } from '../../layout/stage-context'
 import type { Phrase, RowWords } from '../../logs/logs-model'
 import { fateOf } from './entry-fate'
 import { countsAt, isRetrySkipped, showsVotes } from './server-counts'
-import { halvesText, leaseText, otherStandingText, standingWord } from './slide-labels'
+import { halvesText, leaseText, otherStandingText, standingWord } from './server-notes'
 
 export interface Told {
   readonly world: World

@@ -11,7 +11,7 @@ import { useStores } from '../../../parts/stores'
 import type { DiscModel, RingModel, RingStore } from '../../layout/ring-model'
 import { StepContext } from '../../layout/stage-context'
 import { captionOf, serverChanges } from './server-words'
-import { isNewVoter, spokenOnSlide } from './slide-labels'
+import { isNewVoter, spokenOnSlide } from './server-notes'
 import { createTraffic, type Picture } from './world-flights'
 import { linkState, worldRing } from './world-ring'
 

@@ -14,8 +14,7 @@ import {
 import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
-import { deposingMessage } from './deposing-message'
-import { majorityReplies } from './majority-replies'
+import { decidingMessages } from './deciding-messages'
 import { isBesideStep, lostInStep, wordInStep } from './step-messages'
 
 /** What the drawing of a message depends on, besides the message. */
@@ -68,14 +67,13 @@ export function createTraffic(
     )
     return lostInStep(ended, step.from, step.subject, world)
   }
-  const repliesIn = majorityReplies(step, spec)
+  const decidingIn = decidingMessages(step, spec)
   // A lesson that was made from a run has the sandbox's plain words.
   const hasNames = isOnSlide && spec.parts.has('names') && spec.kind !== 'recordedLesson'
   return ({ perMille }, state) => {
     const { world, lost } = state
     if (world === null) return {}
-    const arrived =
-      perMille === 0 ? [...repliesIn(world), ...deposingMessage(state, step, spec)] : []
+    const arrived = perMille === 0 ? decidingIn(state) : []
     return {
       flights() {
         const flights = drawnFlights(world, perMille)

@@ -3,23 +3,27 @@ import { weakMemoize } from '../../../../core/lib/memoize'
 import { serverId, type ServerId } from '../../../../core/raft/index'
 import { leadersOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
+import type { ClusterState } from '../../../../playground/store/cluster-store'
 import type { PictureSpec } from '../../../parts/picture-context'
 import type { RingMessage } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { emptyTag } from '../../links/tag'
 
 /**
- * Returns a function that gives the replies with which a leader has just won, or has just committed the step's entry.
- * They have arrived, but the step's sentence is about them.
+ * Returns a function that gives the messages that have decided the shown step: the replies with which a leader has won or
+ * has committed the step's entry, or the message that has deposed it. They have arrived, but the sentence is about them.
  */
-export function majorityReplies(
+export function decidingMessages(
   step: Step,
   { parts }: PictureSpec,
-): (world: World) => readonly RingMessage[] {
-  return weakMemoize((world: World) => {
-    if (step.isAtMoment !== true || !parts.has('messages')) return []
-    return leadersOf(world).flatMap(({ id }) => repliesTo(id, world, step))
-  })
+): (state: ClusterState) => readonly RingMessage[] {
+  const majorityReplies = weakMemoize((world: World) =>
+    leadersOf(world).flatMap(({ id }) => repliesTo(id, world, step)),
+  )
+  return (state) => {
+    if (state.world === null || step.isAtMoment !== true || !parts.has('messages')) return []
+    return [...majorityReplies(state.world), ...deposingMessage(state, step)]
+  }
 }
 
 function repliesTo(leader: ServerId, world: World, { subject, before }: Step): RingMessage[] {
@@ -56,4 +60,21 @@ function repliesTo(leader: ServerId, world: World, { subject, before }: Step): R
     .map(serverId)
     .filter((follower) => (role.progress[follower]?.matchIndex ?? 0) >= index)
   return hasJustCommitted ? replies(holders, 'stored') : []
+}
+
+/** The message whose later term has just made a leader step down. */
+function deposingMessage({ lately }: ClusterState, { subject }: Step): RingMessage[] {
+  // An election's steps are about its votes.
+  if (subject?.type === 'election') return []
+  const { decisions = [], taken = [] } = lately.at(-1)?.applied ?? {}
+  const [flight] = taken
+  const stepDown = decisions.find((each) => each.type === 'becameFollower')
+  if (flight === undefined || stepDown?.wasRole !== 'leader' || stepDown.because !== 'higherTerm')
+    return []
+  const { from, to } = flight
+  const { term } = stepDown
+  const title = `term ${term}`
+  const tags = [{ ...emptyTag, title }]
+  const spoken = `${title}, ${from} to ${to}`
+  return [{ id: `${title} ${from} ${to}`, from, to, term, isReply: false, tags, spoken }]
 }
