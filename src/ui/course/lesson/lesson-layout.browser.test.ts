@@ -12,14 +12,18 @@ import {
   shows,
   type Size,
 } from '../../app/testing/laid-out-page'
+import { overprintsIn } from '../../picture/testing/overprints'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { courseLesson } from '../../../course/lesson/course-text'
+import { stepLabel } from '../../../course/lesson/lesson'
 import { lessonWords, type LessonWords } from '../../../course/testing/lesson-words'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 
 const laptop: Size = [1280, 720]
 const phone: Size = [390, 844]
 const phoneOnSide: Size = [844, 390]
+
+const lowPhone: Size = [360, 640]
 
 const words = (name: string) => lessonWords(courseLesson(name))
 const figure7 = words('figure-7')
@@ -129,6 +133,23 @@ describe('a small window', () => {
     await userEvent.click(await patiently(() => first(server('S2'))))
     await inView(1, button(/^Crash S2/u))
     await inView(some, server('S1'))
+  })
+})
+
+describe.each([phone, phoneOnSide, lowPhone])('at %i×%i, nothing overprints', (...size) => {
+  // The fullest pictures: with notes, a message, a history, serial numbers, faults and three clients.
+  const lessons = ['commit', 'reordered', 'readindex', 'sessions', 'figure-8', 'minority-leader']
+  it.each(lessons)('in any step of %s', async (name) => {
+    const lesson = courseLesson(name)
+    await openPage(`#/learn/${name}`, size)
+    const faults: string[] = []
+    for (let position = 1; position <= lesson.steps.length; position++) {
+      goTo(`#/learn/${name}/${stepLabel(lesson, position)}`)
+      await says(lessonWords(lesson).say(position))
+      await new Promise(requestAnimationFrame)
+      faults.push(...overprintsIn(document.body).map((fault) => `step ${position}: ${fault}`))
+    }
+    expect(faults).toEqual([])
   })
 })
 

@@ -32,7 +32,8 @@ export function layoutRing(count: number, size: Size, hasCaptions = false): Ring
   const angles = anglesOf(count)
   const font = fontFor(size)
   const share = count <= 5 ? 0.195 : count <= 7 ? 0.17 : 0.15
-  const wanted = Math.max(fullDisc + 2, extentOf(size) * share)
+  // On a very low stage, full discs would leave no room between the seats.
+  const wanted = Math.min(Math.max(fullDisc + 2, extentOf(size) * share), size.height / 3.2)
   const [xs, ys] = [angles.map(Math.cos), angles.map(Math.sin)]
   const [left, right] = [Math.min(...xs), Math.max(...xs)]
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)]

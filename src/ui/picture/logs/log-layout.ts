@@ -20,6 +20,8 @@ export interface LogContent {
   readonly nameLength?: number
   /** Whether cells have a third line, for a client's serial number. */
   readonly hasSerials?: boolean
+  /** Whether every row has two lines of notes. */
+  readonly hasTwoNotes?: boolean
   /** Whether a line stands below the logs. */
   readonly hasFoot?: boolean
   /** The room that the words after the logs keep, in pixels. */
@@ -62,7 +64,7 @@ const axisHeight = 24
 const footHeight = 30
 const leastLineHeight = 24
 /** The least heights of rows, and the usual one in units of the font. */
-const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
+const rowHeights = { flat: 19, twoNotes: 25, stacked: 33, withSerials: 50, usual: 3.6 }
 
 /**
  * The logs as large as their box allows. The font gets smaller, and at last the cells compact and the values give way, if
@@ -96,8 +98,7 @@ function compact(layout: LogLayout, content: LogContent): LogLayout {
 
 /** The logs in this font, with rows that are at most `room` pixels high if they can be. */
 function logLayout(content: LogContent, font: number, room: number): LogLayout {
-  const least = content.hasSerials === true ? rowHeights.stacked : rowHeights.flat
-  const rowHeight = Math.max(least, Math.floor(room))
+  const rowHeight = Math.max(leastRowHeight(content), Math.floor(room))
   const form = rowHeight < rowHeights.stacked ? 'flat' : 'stacked'
   const gap = Math.round(font * 0.36)
   const term = content.termLength * 0.63 * font
@@ -214,7 +215,18 @@ export function wordsFont({ font, rowHeight }: LogLayout): number {
 
 /** The height in which every row is still in view. */
 export function leastHeight(content: LogContent): number {
-  return heightBeside(content, leastLineHeight) + content.rows * rowHeights.flat
+  return heightBeside(content, leastLineHeight) + content.rows * leastRowHeight(content)
+}
+
+/** How many lines of faults and clients fit into a height, while every row is still in view. */
+export function linesThatFit(content: LogContent, height: number): number {
+  const spare = height - leastHeight({ ...content, linesAround: 0 })
+  return Math.max(0, Math.floor(spare / leastLineHeight))
+}
+
+function leastRowHeight({ hasSerials, hasTwoNotes }: LogContent): number {
+  if (hasSerials === true) return rowHeights.stacked
+  return hasTwoNotes === true ? rowHeights.twoNotes : rowHeights.flat
 }
 
 /** The measures that the style sheet reads. */

@@ -60,8 +60,14 @@ export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowPar
     words,
     roleOf,
     linesAround: (room) => 1 + clientLines(room),
-    above: ({ width, lineHeight }) => <WorldFaults {...chips} room={width / (0.3 * lineHeight)} />,
-    below: ({ model }) => <ClientLines lines={(model.content.linesAround ?? 1) - 1} />,
+    above: ({ model, width, lineHeight }) =>
+      model.content.linesAround !== 0 && (
+        <WorldFaults {...chips} room={width / (0.3 * lineHeight)} />
+      ),
+    below: ({ model }) => {
+      const lines = (model.content.linesAround ?? 0) - 1
+      return lines > 0 && <ClientLines lines={lines} />
+    },
   }
 }
 

@@ -60,6 +60,7 @@ export function logContent(
     leastValuesLength: kind === 'run' ? oneValueLength(world, valuesRoom) : valuesRoom,
     notesLength: notes.title === 'voters' ? voters : others,
     hasSerials: showsSerials(parts),
+    hasTwoNotes: notes.title === 'progress',
     hasFoot: !view.isLocal,
   }
 }

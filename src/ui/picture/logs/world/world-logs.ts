@@ -12,7 +12,7 @@ import type { LogCellProps } from '../LogCell'
 import { copiesOf, type Copies } from '../copies'
 import { minColumns } from '../log-columns'
 import { foldsOf } from '../log-folds'
-import { fitCell, smallWidth, type LogContent, type LogLayout } from '../log-layout'
+import { fitCell, linesThatFit, smallWidth, type LogContent, type LogLayout } from '../log-layout'
 import { ghostIndexes, piecesOf, rowsOf, type Row } from './log-rows'
 import { firstConflict } from '../log-story'
 import { rangeText } from '../log-texts'
@@ -58,6 +58,8 @@ interface Pictured {
 
 /** In pixels. Narrower logs have no room for empty columns. */
 const tightWidth = 340
+/** In narrower logs of a run, the entries and the words need the room of the values. */
+const leastWidthForValues = 300
 
 /** The logs of a world, with as much detail as there is room for. */
 export function worldLogs(pictured: Pictured, room: Size): LogsModel {
@@ -75,6 +77,9 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   const folds = foldsOf(rows)
   const leastEnd = folds.indexOf(folds.columnOf(view.start) + least - 1)
   const sides = sidesOfRows(world, view, spec)
+  const content = logContent(world, view, spec, head, room.width < 700 ? 11 : 16)
+  const hasValues = spec.kind !== 'run' || room.width >= leastWidthForValues
+  const lines = pictured.linesAround?.(room) ?? 0
   const model: LogsModel = {
     rows: rows.map((row, i) => ({
       ...rowModel({ ...shared, row }),
@@ -84,9 +89,11 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
       notes: notes.linesOf(row.slot),
     })),
     content: {
-      ...logContent(world, view, spec, head, room.width < 700 ? 11 : 16),
+      ...content,
+      valuesLength: hasValues ? content.valuesLength : 0,
       wordsWidth: wordsWidthOf(pictured, room),
-      linesAround: pictured.linesAround?.(room) ?? 0,
+      // A slide can't grow, so its lines give way to the rows.
+      linesAround: view.isLocal ? Math.min(lines, linesThatFit(content, room.height)) : lines,
     },
     start: view.start,
     end: Math.max(leastEnd, view.end, ...rows.map(({ log, lost }) => lastIndex(lost ?? log))),
