@@ -104,10 +104,24 @@ function Cells(props: LogRowProps) {
           <span>{foldText(row.lastIndex, grid.firstSeen)}</span>
         </td>
       )
-    if (piece.type === 'gap' || piece.type === 'more')
+    if (piece.type === 'more') {
+      const text = laterText(piece, row.lastIndex)
+      return (
+        <td
+          key={piece.place}
+          role="gridcell"
+          className={styles.fold}
+          title="Show the newer entries"
+          data-later
+        >
+          {text !== '' && <span>{text}</span>}
+        </td>
+      )
+    }
+    if (piece.type === 'gap')
       return (
         <td key={piece.place} role="gridcell" className={styles.elided}>
-          {elidedText(piece, row.lastIndex)}
+          {(row.lastIndex ?? Infinity) > piece.last && '···'}
         </td>
       )
     return <LogCell key={piece.place} {...cellProps(props, piece, row.pieces[i - 1])} />
@@ -211,7 +225,7 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
     text: '',
     form: grid.layout.form,
     isCommitted: false,
-    note: endsOutOfView ? `← ${count(length, 'entry', 'entries')}` : '',
+    note: endsOutOfView ? lengthText(length, grid, place) : '',
     isSelected: chosen !== undefined,
     leader: grid.model.leader ?? null,
     matchIndex: within(row.matchIndex),
@@ -221,17 +235,23 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
   return { ...empty, ...row.cellOf(piece, width, grid.layout) }
 }
 
+/** The length of a log that ends in a gap. It reaches over the empty cells from `place` on, but not into the words. */
+function lengthText(length: number, { widths, layout }: Grid, place: number): string {
+  const room = widths.slice(place).reduce((sum, each) => sum + each, 0)
+  const texts = [`← ${count(length, 'entry', 'entries')}`, `← ${length}`]
+  return texts.find((text) => smallWidth(text, layout) <= room) ?? ''
+}
+
 /** A log that ends inside the fold says where. */
 function foldText(length: number | null, firstSeen: number): string {
   if (length === 0) return ''
   return length !== null && length < firstSeen - 1 ? `to ${length}` : '···'
 }
 
-/** Says that a log goes on, or may: `···` in a gap, `+12` at the end. */
-function elidedText({ type, last }: Piece, length: number | null): string {
+/** Says that a log goes on, or may, after the last column in view. */
+function laterText({ last }: Piece, length: number | null): string {
   const hidden = (length ?? Infinity) - last
   if (hidden <= 0) return ''
-  if (type === 'gap') return '···'
   return hidden < 100 ? `+${hidden}` : '→'
 }
 

@@ -126,7 +126,9 @@ function Table({
       onClick={({ target, detail, currentTarget }) => {
         // After a click with a pointer, the arrow keys step through the run as before.
         if (detail > 0) currentTarget.blur()
-        if (target instanceof Element && target.closest('[data-fold]') !== null) grid.openFold()
+        const isOn = (part: string) => target instanceof Element && target.closest(part) !== null
+        if (isOn('[data-fold]')) grid.openFold()
+        if (isOn('[data-later]')) grid.showLater()
         const picked = pick(target)
         if (picked !== null) onPick(picked)
       }}

@@ -41,14 +41,17 @@ export interface Grid {
   /** Scrolls just far enough to show an index. */
   readonly show: (index: number) => void
   readonly centre: (index: number) => void
-  /** Scrolls back until the newest folded entry is the last in view. */
+  /** Shows folded entries beside the newest ones. Without room for more, it scrolls back by a page. */
   readonly openFold: () => void
+  /** Scrolls on until the entry after the last one in view is the first. */
+  readonly showLater: () => void
 }
 
-/** How many columns are in view: at most, at least, and if the font can be chosen for it. */
+/** How many columns are in view: at most, at least, and if the font can be chosen for it, before and after scrolling back. */
 const maxSeen = 24
 const leastSeen = 2
 const wantedSeen = 4
+const wantedOpened = 9
 /** The size before the first layout, and the space beside the table. */
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
@@ -62,8 +65,8 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const measured = size === null || size.width === 0 ? firstSize : size
   const room = { width: measured.width - sideMargins, height: measured.height }
   const model = modelIn(room)
-  const plan = planGrid(model, room)
-  const { span, hasNotes, columnOf, indexOf } = plan
+  const folded = planGrid(model, room)
+  const { span, columnOf, indexOf } = folded
   const { start, end } = span
 
   const { conflict, focus } = model
@@ -74,25 +77,28 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   const newest = Math.max(columnOf(conflict?.newest ?? model.end), ...pinned)
   const followed =
     focus == null ? followedColumn(span, conflicting, newest) : columnAround(span, columnOf(focus))
-  const step = plan.layout.narrow
+  const step = folded.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
-  const view = scroll.isFollowing ? span : plan.spanFrom(scroll.first)
-  const places = placesFrom(view, scroll.first, scroll.isFollowing ? pinned : [])
+  const planOpened = () => planGrid(opened(model), room)
+  const plan = scroll.isFollowing ? folded : planOpened()
+  const places = scroll.isFollowing
+    ? placesFrom(span, scroll.first, pinned)
+    : placesFrom(plan.spanFrom(scroll.first), scroll.first, [])
   const { columns, rows, wishesIn } = plan.drawnIn(places)
-  const leastAside = view === span ? plan.aside : plan.forGhosts
-  const forColumns = room.width - widthBeside(plan.layout) - leastAside
-  const widths = shareWidth(wishesIn(plan.layout), forColumns, step)
+  const forColumns = room.width - widthBeside(plan.layout) - plan.aside
+  const widths = shareWidth(wishesIn(plan.layout), forColumns, plan.layout.narrow)
   const spare = forColumns - sumOf(widths)
   const layout = widenValues(plan.layout, model, spare)
   const taken = widths.reduce((sum, width) => sum + width, widthBeside(layout))
   // The words get what the entries leave.
-  const aside = model.isCentred === true ? plan.aside : Math.max(leastAside, room.width - taken)
+  const aside = model.isCentred === true ? plan.aside : Math.max(plan.aside, room.width - taken)
   const lineHeight = lineHeightIn(model.content, room)
 
   const isInView = (index: number) => places.includes(columnOf(index))
   const scrollToEndAt = (column: number) => {
+    const { spanFrom } = planOpened()
     let first = Math.max(start, column - maxSeen)
-    while (first < column && !placesFrom(plan.spanFrom(first), first, []).includes(column)) first++
+    while (first < column && !placesFrom(spanFrom(first), first, []).includes(column)) first++
     scroll.scrollTo(first)
   }
   const show = (index: number) => {
@@ -101,17 +107,28 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
     if (column < scroll.first) scroll.scrollTo(column)
     else scrollToEndAt(column)
   }
-  const openFold = () => scrollToEndAt(scroll.first - 1)
+  const openFold = () => {
+    const withNewest = lastPage(planOpened().span)
+    if (withNewest < scroll.first) scroll.scrollTo(withNewest)
+    else scrollToEndAt(scroll.first - 1)
+  }
   const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(span.seen / 2))
   const seen = {
     firstSeen: indexOf(scroll.first),
     lastSeen: columns.findLast((column) => column.type === 'entries')?.last ?? 0,
     end: indexOf(end + 1) - 1,
   }
-  const sizes = { layout, width: taken + aside, widths, aside, hasNotes, lineHeight }
-  const moves = { show, centre, openFold }
+  const sizes = { layout, width: taken + aside, widths, aside, hasNotes: plan.hasNotes, lineHeight }
+  const showLater = () => scroll.scrollTo(columnOf(seen.lastSeen) + 1)
+  const moves = { show, centre, openFold, showLater }
   const grid: Grid = { ...sizes, ...seen, ...moves, model, scroll, columns, rows, isInView }
   return { box, scroller, grid }
+}
+
+/** A user who scrolls back wants to read entries, so these take the room of the words, and a smaller font. */
+function opened(model: LogsModel): LogsModel {
+  const wantedColumns = Math.max(wantedOpened, model.content.wantedColumns ?? 0)
+  return { ...model, content: { ...model.content, wordsWidth: 0, wantedColumns } }
 }
 
 /** Gives the values the pixels that the entries leave, if they need them. */
@@ -154,8 +171,7 @@ function planGrid(model: LogsModel, room: Size) {
   // Its words take more lines, if that is enough.
   const areWrapped = fit === fitWhole && besideAll >= leastWordsWidth
   const forWords = areWrapped ? Math.min(wordsWidth, besideAll) : wordsWidth
-  const forGhosts = asideWidth(model.rows, layout, hasNotes)
-  const aside = Math.max(forWords, forGhosts)
+  const aside = Math.max(forWords, asideWidth(model.rows, layout, hasNotes))
   const forColumns = room.width - widthBeside(layout) - aside
   const fitsAll = isAll && sumOf(least) <= forColumns
   const fold = foldWidth(model.end, layout)
@@ -168,13 +184,12 @@ function planGrid(model: LogsModel, room: Size) {
   }
   const spanFrom = (first: number) => {
     if (first >= lastPage(span)) return span
-    // Whoever scrolls back wants to read entries, so these take the room of the words.
-    const width = forColumns + aside - forGhosts - (first > start ? 2 : 1) * fold
+    const width = forColumns - (first > start ? 2 : 1) * fold
     // One more column stands for all later ones.
     const seen = seenOf(drawnFrom(first).wishesIn(layout), width) + 1
     return { ...span, seen: Math.min(seen, end - first) }
   }
-  return { layout, span, spanFrom, aside, forGhosts, hasNotes, columnOf, indexOf, drawnIn }
+  return { layout, span, spanFrom, aside, hasNotes, columnOf, indexOf, drawnIn }
 }
 
 type WishesIn = (layout: LogLayout) => readonly Wish[]

@@ -60,7 +60,7 @@ describe('the fold', () => {
   it.each([
     ['commands', long, 30],
     ['bare terms', threeInStep.replaceAll('1:x~1 commit=1', `${'1,'.repeat(99)}1 commit=100`), 100],
-  ])('stands for older %s, and a click opens it at its last one', async (_, scenario, end) => {
+  ])('stands for older %s, and clicks open it, and then page back', async (_, scenario, end) => {
     const { user } = await openRows(scenario)
     const fold = await one('[data-fold]')
     const [first = 0, ...later] = indexesOf('S1')
@@ -68,7 +68,22 @@ describe('the fold', () => {
     expect(textsOf('thead td')).toEqual([`1–${first - 1}`])
     expect(all('[data-form=narrow]')).toEqual([])
     await user.click(fold)
-    await becomes(() => indexesOf('S1').at(-1), first - 1)
+    await becomes(() => indexesOf('S1').includes(first - 1), true)
+    const [opened = 0, ...newer] = indexesOf('S1')
+    expect(newer.at(-1)).toBe(end)
+    await user.click(await one('[data-fold]'))
+    await becomes(() => indexesOf('S1').at(-1), opened - 1)
+  })
+
+  it('counts the newer entries once it is open, and a click on the count scrolls on', async () => {
+    const { user } = await openRows(long)
+    await user.click(await one('[data-fold]'))
+    await user.click(await one('[data-fold]'))
+    const last = indexesOf('S1').at(-1) ?? 0
+    const later = await one('[data-later]')
+    expect(later.textContent).toBe(`+${30 - last}`)
+    await user.click(later)
+    await becomes(() => indexesOf('S1')[0], last + 1)
   })
 
   it('keeps the font of a long log as large as that of a short one', async () => {

@@ -206,8 +206,8 @@ describe('on a phone', () => {
 })
 
 describe('the logs at 1280×720', () => {
-  it.each([2, 9])(
-    'keep the texts of the newest commands after %i elections, also beside Why',
+  it.each([2, 5, 6, 9])(
+    'fold all but the newest commands after %i elections, and open into all eight, also beside Why',
     async (terms) => {
       const { raft } = await openSite('#/sandbox')
       const commands = Array.from({ length: 8 }, (_, i) => `${'xyz'[i % 3]}=${i}`)
@@ -220,12 +220,18 @@ describe('the logs at 1280×720', () => {
       ]
       await raft.scenario(lines.join('\n'))
       await expect.poll(() => all('[data-values]')[0]?.textContent).toBe('x=6y=7z=5')
-      const newest = commands.slice(-4)
-      await showsTexts('td[data-server=S1] b[data-quiet=false]', newest)
+      const texts = 'td[data-server=S1] b[data-quiet=false]'
+      await showsTexts(texts, commands.slice(-4))
+      const fold = page.getByTitle('Show the older entries').first()
+      await fold.click()
+      await showsTexts(texts, commands)
+      await button('Follow').click()
       await button('Why').first().click()
-      const termTexts = newest.map(() => `t${terms}`)
+      await showsTexts(texts, commands.slice(-4))
+      await fold.click()
+      const termTexts = commands.map(() => `t${terms}`)
       await showsTexts('td[data-server=S1] [data-form=stacked] > small', termTexts)
-      await showsTexts('td[data-server=S1] b[data-quiet=false]', newest)
+      await showsTexts(texts, commands)
     },
   )
 
@@ -246,5 +252,8 @@ describe('the logs at 1280×720', () => {
       return cell === undefined || left < cell.left || right > cell.right
     })
     expect(clipped.map(({ textContent }) => textContent)).toEqual([])
+    expect(all('[data-form=narrow]')).toEqual([])
+    await page.getByTitle('Show the older entries').first().click()
+    await isWhole(() => all('[data-entry^="S9:"]').slice(4))
   })
 })

@@ -10,6 +10,8 @@ describe('keys in the log grid', () => {
     ['ArrowRight', [1, 100], [1, 100]],
     ['ArrowUp', [0, 50], [0, 50]],
     ['ArrowDown', [1, 50], [2, 50]],
+    ['Enter', [1, 50], [1, 50]],
+    ['Enter', [0, null], [0, 99]],
     ['Home', [1, 50], [1, 1]],
     ['End', [1, 50], [1, 99]],
     ['PageUp', [1, 5], [1, 1]],
@@ -27,7 +29,7 @@ describe('keys in the log grid', () => {
   })
 
   it('leaves other keys, and an empty grid, alone', () => {
-    expect(moveInGrid('Enter', { row: 0, column: 1 }, size)).toBeNull()
+    expect(moveInGrid('k', { row: 0, column: 1 }, size)).toBeNull()
     expect(moveInGrid('End', { row: 0, column: 1 }, { ...size, end: 0 })).toBeNull()
   })
 })

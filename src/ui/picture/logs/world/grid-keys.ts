@@ -36,6 +36,7 @@ export function moveInGrid(
     ArrowRight: at(row, column + by),
     ArrowUp: at(row - 1, column),
     ArrowDown: at(row + by, column),
+    Enter: at(row, column),
     Home: at(row, start),
     End: at(row, Math.max(start, newest)),
     PageUp: at(row, column - page),

@@ -303,16 +303,16 @@ ready`)
     expect(ranges).toMatchInlineSnapshot(`
       [
         "index 82 to 100 of 100",
-        "index 1 to 20 of 100",
-        "index 2 to 19 of 100",
-        "index 20 to 36 of 100",
-        "index 19 to 35 of 100",
+        "index 1 to 24 of 100",
+        "index 2 to 25 of 100",
+        "index 26 to 49 of 100",
+        "index 25 to 48 of 100",
       ]
     `)
     expect(textsOf('tbody td').filter((text) => /^[+→]/u.test(text))).toMatchInlineSnapshot(`
       [
-        "+65",
-        "+65",
+        "+52",
+        "+52",
       ]
     `)
     await app.press('Follow')
