@@ -1,4 +1,5 @@
 import { canSend } from '../../../../core/explain/contact'
+import { termOf } from '../../../../core/explain/messages'
 import { weakMemoize } from '../../../../core/lib/memoize'
 import { serverId, type ServerId } from '../../../../core/raft/index'
 import { leadersOf } from '../../../../core/world/queries'
@@ -7,7 +8,7 @@ import type { ClusterState } from '../../../../playground/store/cluster-store'
 import type { PictureSpec } from '../../../parts/picture-context'
 import type { RingMessage } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
-import { emptyTag } from '../../links/tag'
+import { emptyTag, envelopeOf } from '../../links/tag'
 
 /**
  * Returns a function that gives the messages that have decided the shown step: the replies with which a leader has won or
@@ -67,14 +68,15 @@ function deposingMessage({ lately }: ClusterState, { subject }: Step): RingMessa
   // An election's steps are about its votes.
   if (subject?.type === 'election') return []
   const { decisions = [], taken = [] } = lately.at(-1)?.applied ?? {}
-  const [flight] = taken
   const stepDown = decisions.find((each) => each.type === 'becameFollower')
-  if (flight === undefined || stepDown?.wasRole !== 'leader' || stepDown.because !== 'higherTerm')
-    return []
-  const { from, to } = flight
-  const { term } = stepDown
+  if (stepDown?.wasRole !== 'leader' || stepDown.because !== 'higherTerm') return []
+  const { from, term } = stepDown
+  // A server takes all messages that wait as one batch.
+  const flight = taken.find((each) => each.from === from && termOf(each.message) === term)
+  if (flight === undefined) return []
+  const { to, message } = flight
   const title = `term ${term}`
   const tags = [{ ...emptyTag, title }]
   const spoken = `${title}, ${from} to ${to}`
-  return [{ id: `${title} ${from} ${to}`, from, to, term, isReply: false, tags, spoken }]
+  return [{ id: `${title} ${from} ${to}`, from, to, ...envelopeOf(message), tags, spoken }]
 }

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+
+import { recordScenario } from '../../../../playground/debug/rules/record-scenario'
+import type { ClusterState } from '../../../../playground/store/cluster-store'
+import { usualSpec } from '../../../parts/picture-context'
+import { decidingMessages } from './deciding-messages'
+
+it('of a batch, the message with the later term is the one that has deposed a leader', async () => {
+  const { steps } = await recordScenario(`cluster S1 S2 S3 S4 S5
+timeout S1
+settle
+hb S1
+deliver AE
+deliver AER S5>S1
+part S1|S2,S3,S4,S5
+timeout S2
+settle
+heal
+hb S1
+deliver AE
+deliver AER S4>S1`)
+  const last = steps.findLast(({ applied }) => applied.taken.length > 0)!
+  const oldReply = steps
+    .flatMap(({ applied }) => applied.taken)
+    .findLast(({ from, to }) => from === 'S5' && to === 'S1')!
+  const batch = { ...last, applied: { ...last.applied, taken: [oldReply, ...last.applied.taken] } }
+  const state = { world: last.applied.world, lately: [batch] } as unknown as ClusterState
+  const messages = decidingMessages({ from: 1, before: null, isAtMoment: true }, usualSpec)(state)
+  expect(messages).toMatchObject([{ from: 'S4', to: 'S1', term: 2, isReply: true }])
+})
