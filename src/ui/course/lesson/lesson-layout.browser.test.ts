@@ -111,6 +111,12 @@ describe('a small window', () => {
     }
   })
 
+  it('keeps the client’s line that a sentence is about, sooner than that of the faults', async () => {
+    await openPage('#/learn/figure-8/12', [390, 664])
+    await shows('[data-client=A]', 'done, but lost')
+    await inView(0.99, '[data-client=A]', entry('S5', 2))
+  })
+
   it('says what it has no room for', async () => {
     function saysScrollForMore(): boolean {
       const { content, visibility } = getComputedStyle(first('nav[aria-label=Steps]'), '::before')

@@ -112,7 +112,7 @@ function Cells(props: LogRowProps) {
           role="gridcell"
           className={styles.fold}
           title="Show the newer entries"
-          data-later
+          data-newer
         >
           {text !== '' && <span>{text}</span>}
         </td>

@@ -128,7 +128,7 @@ function Table({
         if (detail > 0) currentTarget.blur()
         const isOn = (part: string) => target instanceof Element && target.closest(part) !== null
         if (isOn('[data-fold]')) grid.openFold()
-        if (isOn('[data-later]')) grid.showLater()
+        if (isOn('[data-newer]')) grid.showLater()
         const picked = pick(target)
         if (picked !== null) onPick(picked)
       }}

@@ -112,7 +112,8 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
     if (withNewest < scroll.first) scroll.scrollTo(withNewest)
     else scrollToEndAt(scroll.first - 1)
   }
-  const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(span.seen / 2))
+  const centre = (index: number) =>
+    scroll.scrollTo(columnOf(index) - Math.floor(planOpened().span.seen / 2))
   const seen = {
     firstSeen: indexOf(scroll.first),
     lastSeen: columns.findLast((column) => column.type === 'entries')?.last ?? 0,
@@ -127,6 +128,8 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
 
 /** A user who scrolls back wants to read entries, so these take the room of the words, and a smaller font. */
 function opened(model: LogsModel): LogsModel {
+  // A slide has no Follow, which would bring the words back.
+  if (model.isSlide === true) return model
   const wantedColumns = Math.max(wantedOpened, model.content.wantedColumns ?? 0)
   return { ...model, content: { ...model.content, wordsWidth: 0, wantedColumns } }
 }

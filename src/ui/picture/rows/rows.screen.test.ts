@@ -80,7 +80,7 @@ describe('the fold', () => {
     await user.click(await one('[data-fold]'))
     await user.click(await one('[data-fold]'))
     const last = indexesOf('S1').at(-1) ?? 0
-    const later = await one('[data-later]')
+    const later = await one('[data-newer]')
     expect(later.textContent).toBe(`+${30 - last}`)
     await user.click(later)
     await becomes(() => indexesOf('S1')[0], last + 1)

@@ -13,6 +13,7 @@ import { ClientLines } from '../commands/ClientLines'
 import { useShownCommands } from '../commands/ShownCommands'
 import type { FaultChips } from '../faults/FaultLine'
 import { StepContext } from '../layout/stage-context'
+import type { Grid } from '../logs/use-grid'
 import type { RowParts } from '../logs/world/Logs'
 import { serverWords } from '../stage/world/server-words'
 import { WorldFaults } from './WorldFaults'
@@ -52,20 +53,22 @@ export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowPar
   const roleOf = hasLogs && !isEmpty ? undefined : (id: string) => <WorldRole id={serverId(id)} />
   // A lesson that hides the ring also hides its faults and clients.
   if (!spec.parts.has('ring') && spec.parts.has('logs')) return { words, roleOf }
-  const clientLines = ({ height }: Size) =>
+  const leastLines =
     spec.clientLines === undefined
-      ? 2 + Number(height >= 480)
+      ? 2
       : Math.max(spec.clientLines, Math.min(commands, maxLessonLines))
+  const clientLines = ({ height }: Size) =>
+    leastLines + Number(spec.clientLines === undefined && height >= 480)
+  // Where lines give way to the rows, that of the faults goes first, because the ring shows them too.
+  const hasFaultLine = ({ model }: Grid) => (model.content.linesAround ?? 0) > leastLines
   return {
     words,
     roleOf,
     linesAround: (room) => 1 + clientLines(room),
-    above: ({ model, width, lineHeight }) =>
-      model.content.linesAround !== 0 && (
-        <WorldFaults {...chips} room={width / (0.3 * lineHeight)} />
-      ),
-    below: ({ model }) => {
-      const lines = (model.content.linesAround ?? 0) - 1
+    above: (grid) =>
+      hasFaultLine(grid) && <WorldFaults {...chips} room={grid.width / (0.3 * grid.lineHeight)} />,
+    below: (grid) => {
+      const lines = (grid.model.content.linesAround ?? 0) - Number(hasFaultLine(grid))
       return lines > 0 && <ClientLines lines={lines} />
     },
   }

@@ -90,6 +90,8 @@ function useGridKeys(view: LogsView): (event: KeyboardEvent, grid: Grid) => void
   const { viewStore } = useStores()
   const { servers, start, end, reference } = view
   return (event, grid) => {
+    // Enter on a server's name presses that button.
+    if (keyOf(event) === 'Enter' && event.target !== event.currentTarget) return
     const chosen = viewStore.getState().selection
     const from = chosen?.type === 'entry' ? chosen : null
     const to = moveInGrid(
