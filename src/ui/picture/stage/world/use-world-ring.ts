@@ -12,7 +12,7 @@ import type { DiscModel, RingModel, RingStore } from '../../layout/ring-model'
 import { StepContext } from '../../layout/stage-context'
 import { captionOf, serverChanges } from './server-words'
 import { isNewVoter, spokenOnSlide } from './server-notes'
-import { createTraffic, type Picture } from './world-flights'
+import { createTraffic, type FirstLook, type Picture } from './world-flights'
 import { linkState, worldRing } from './world-ring'
 
 /** The whole model of the moment that the stores show, with the marks of the current step. */
@@ -20,10 +20,10 @@ export function useWorldRing(isOnSlide: boolean): RingStore {
   const stores = useStores()
   const spec = usePicture()
   const step = useContext(StepContext)
-  const [quiet] = useState(() => new Map<string, boolean>())
+  const [firstLooks] = useState(() => new Map<string, FirstLook>())
   const traffic = useMemo(
-    () => createTraffic(stores.viewStore, { spec, isOnSlide, step }, quiet),
-    [stores, spec, isOnSlide, step, quiet],
+    () => createTraffic(stores.viewStore, { spec, isOnSlide, step }, firstLooks),
+    [stores, spec, isOnSlide, step, firstLooks],
   )
   return useMemo(
     () =>

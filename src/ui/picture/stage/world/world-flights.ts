@@ -1,4 +1,5 @@
 import { spokenFlight } from '../../../../core/explain/messages'
+import { serversOf } from '../../../../core/world/queries'
 import type { InFlight, World } from '../../../../core/world/world'
 import type { ClusterState } from '../../../../playground/store/cluster-store'
 import { select, type ViewStore } from '../../../../playground/store/selection-store'
@@ -7,6 +8,7 @@ import {
   drawnFlights,
   isCrossShown,
   isLateReply,
+  isOfElection,
   isQuiet,
   lossOf,
   partGone,
@@ -26,6 +28,9 @@ interface Look {
   readonly word?: string
 }
 
+/** A quiet message is always a dot, and one in a crowd only while it flies. */
+export type FirstLook = 'word' | 'quiet' | 'crowded'
+
 export interface Picture {
   readonly spec: PictureSpec
   readonly isOnSlide: boolean
@@ -38,13 +43,13 @@ type Traffic = (
 ) => Pick<RingModel, 'flights' | 'lost' | 'ended'>
 
 /**
- * Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. In `quiet` it
- * keeps which were dots when they appeared, so that a reply doesn't change its shape on the way.
+ * Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. In `first` it
+ * keeps how they have appeared, so that none changes its shape on the way.
  */
 export function createTraffic(
   view: ViewStore,
   { spec, isOnSlide, step }: Picture,
-  quiet: Map<string, boolean>,
+  first: Map<string, FirstLook>,
 ): Traffic {
   const drawings = new WeakMap<InFlight, Map<string, RingFlight>>()
   function drawingOf(flight: InFlight, look: Look): RingFlight {
@@ -77,12 +82,14 @@ export function createTraffic(
     return {
       flights() {
         const flights = drawnFlights(world, perMille)
-        for (const id of quiet.keys()) if (!flights.some((each) => each.id === id)) quiet.delete(id)
+        noteFirstLooks(first, flights, world)
         const drawn = flights.map((flight) => {
-          if (!quiet.has(flight.id)) quiet.set(flight.id, isQuiet(flight, world))
           const word = subject === undefined ? '' : wordInStep(flight, subject, world)
           // The mark of a late reply could contradict the outcome on the client's line.
-          const isPlain = quiet.get(flight.id) === true || isLateReply(flight, world)
+          const isPlain =
+            first.get(flight.id) === 'quiet' ||
+            (first.get(flight.id) === 'crowded' && perMille > 0) ||
+            isLateReply(flight, world)
           // While time runs, a step's moment passes, and a message must not change its shape for it.
           const isBeside = perMille === 0 && isBesideStep(flight, step, world, arrived.length > 0)
           const isDot = (word === '' && isPlain) || isBeside
@@ -107,6 +114,23 @@ export function createTraffic(
         ...struckIn(state, perMille).map((flight) => lostDrawingOf(flight, world, false)),
       ],
     }
+  }
+}
+
+/** Flying words can't keep clear of each other, so there are no more of them than servers. Those of an election always fly. */
+export function noteFirstLooks(
+  first: Map<string, FirstLook>,
+  flights: readonly InFlight[],
+  world: World,
+): void {
+  for (const id of first.keys()) if (!flights.some((each) => each.id === id)) first.delete(id)
+  let room = serversOf(world).length - [...first.values()].filter((look) => look === 'word').length
+  for (const flight of flights) {
+    if (first.has(flight.id)) continue
+    const hasRoom = room > 0 || isOfElection(flight.message)
+    const look = isQuiet(flight, world) ? 'quiet' : hasRoom ? 'word' : 'crowded'
+    first.set(flight.id, look)
+    if (look === 'word') room--
   }
 }
 
