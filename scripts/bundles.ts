@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const screen = 'ui/playground/screen/Screen.tsx'
+const talk = 'ui/playground/talk/TalkPage.tsx'
 const storyMoves = 'playground/debug/moves/story-moves.ts'
 const sandbox = [
   screen,
@@ -20,7 +21,7 @@ const commonPages = {
   lessons: ['ui/course/pages/LearnPage.tsx'],
   sandbox,
   run: [...sandbox, ...link, readLink],
-  demo: [...sandbox, ...link, 'ui/app/sharing/open-demo.ts'],
+  demo: [talk, ...link, 'ui/app/sharing/open-demo.ts'],
 }
 
 /**

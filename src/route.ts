@@ -330,6 +330,29 @@ export function watchesDemo(page: Page): boolean {
   return link !== null && demoIn(link) !== null && whatIfIn(link) === null
 }
 
+/** Whether a page shows a demo, or a “what if” of a demo or a lesson, without the debugger. An address that names a panel or a grain asks for that. */
+export function isTalk(page: Page): boolean {
+  const link = linkOf(page)
+  if (link === null || !['demo', 'lesson'].includes(sourceOf(link))) return false
+  return !['panel', 'by'].some((field) => queryOf(link).has(field))
+}
+
+/** The page that shows the run of a link in a panel of the debugger. A talk gets an address that says so. */
+export function pageWithPanel(tab: DebugTab, link: string | null): PageNamed<'debug'> {
+  const page = debugPage(tab, link)
+  if (link === null || !isTalk(page)) return page
+  const [source, whatIf] = [withField(withoutWhatIf(link), `panel=${tab}`), whatIfIn(link)]
+  return debugPage(tab, whatIf === null ? source : withWhatIf(source, whatIf))
+}
+
+export function withoutPanel(link: string): string {
+  return link.replace(/[?&]panel=\w+$/u, '')
+}
+
+function withField(link: string, field: string): string {
+  return `${link}${link.includes('?') ? '&' : '?'}${field}`
+}
+
 const whatIfField = /[?&]try=[\w.%-]+$/u
 
 /** The branch in which the user has taken over a demo, a lesson or a link, or null. */
@@ -342,8 +365,7 @@ export function withoutWhatIf(link: string): string {
 }
 
 export function withWhatIf(link: string, branch: string): string {
-  const source = withoutWhatIf(link)
-  return `${source}${source.includes('?') ? '&' : '?'}try=${encodeURIComponent(branch)}`
+  return withField(withoutWhatIf(link), `try=${encodeURIComponent(branch)}`)
 }
 
 /** The address of a file that the user has opened, and that the browser has stored. */

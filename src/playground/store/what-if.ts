@@ -3,22 +3,25 @@ import {
   formatRoute,
   isLinked,
   linkOf,
+  pageWithPanel,
   parseRoute,
   sourceOf,
+  withoutPanel,
   withoutWhatIf,
   withWhatIf,
   type DebugTab,
   type Page,
 } from '../../route'
-import { rootOf } from '../debug/branches/branch-relations'
+import { lineOf } from '../debug/branches/branch-relations'
 import { savedInEntry } from './address'
 import { navigate, panelOf, withPage } from './navigate'
 import type { Stores } from './new-branch'
 
-/** Gives the live branch of a demo, a lesson or a link an address of its own. The page keeps its servers and its dialog. */
+/** Gives the live branch of a demo, a lesson or a link an address of its own. The page keeps its servers and its dialog. A `tab` opens the debugger. */
 export function showWhatIf({ cluster, viewStore }: Stores, tab?: DebugTab): void {
   const { route } = viewStore.getState()
-  const page = debugPage(tab ?? panelOf(route), withWhatIf(sourceLink(route), cluster.state().live))
+  const link = withWhatIf(sourceLink(route), cluster.state().live)
+  const page = tab === undefined ? debugPage(panelOf(route), link) : pageWithPanel(tab, link)
   viewStore.setState((state) => withPage(state, page))
 }
 
@@ -29,7 +32,7 @@ function sourceLink(page: Page): string {
 }
 
 /** Hands the servers of a lesson's step to the learner. */
-export async function takeOverLesson(stores: Stores, tab: DebugTab = 'story'): Promise<void> {
+export async function takeOverLesson(stores: Stores, tab?: DebugTab): Promise<void> {
   const { cluster, viewStore } = stores
   // After Back, the step is a past moment of the lesson's run.
   if (cluster.state().moment !== null) await cluster.fork()
@@ -49,16 +52,19 @@ export async function leaveWhatIf({ cluster, viewStore }: Stores): Promise<void>
   const { route, lastPages } = viewStore.getState()
   const link = withoutWhatIf(linkOf(route) ?? '')
   const { branches, shown } = cluster.state()
-  const root = rootOf(branches, shown)
-  const isOpen = branches.find(({ id }) => id === root?.branch)?.origin === 'opened'
+  // A demo's other ending is a branch too, so the nearest one counts.
+  const source = lineOf(branches, shown).find(
+    ({ branch }) => branches.find(({ id }) => id === branch)?.origin === 'opened',
+  )
   viewStore.setState({ selection: null })
-  if (root !== undefined && isOpen && sourceOf(link) !== 'lesson') {
+  if (source !== undefined && sourceOf(link) !== 'lesson') {
     await cluster.suspend()
-    await cluster.goTo(root.until, root.branch)
+    await cluster.goTo(source.until, source.branch)
     return navigate(viewStore, debugPage(panelOf(route), link))
   }
   const { lesson } = lastPages
-  if (lesson !== undefined && sourceLink(lesson) === link) return navigate(viewStore, lesson)
+  if (lesson !== undefined && sourceLink(lesson) === withoutPanel(link))
+    return navigate(viewStore, lesson)
   // The page was reloaded, so the address has to make its run again.
   const page = parseRoute(link) ?? { page: 'sandbox' }
   const { solved, moves } = savedInEntry()

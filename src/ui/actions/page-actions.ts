@@ -1,5 +1,5 @@
 import { navigate, setPresenting } from '../../playground/store/navigate'
-import { debugPage, type DebugTab, type Page } from '../../route'
+import { pageWithPanel, type DebugTab, type Page } from '../../route'
 import type {
   DialogName,
   Selection,
@@ -95,5 +95,8 @@ export function showPanel(view: ViewStore, panel: DebugTab): void {
   const { route, selection } = view.getState()
   const link = route.page === 'debug' ? route.link : null
   view.setState({ selectionBehind: selection })
-  navigate(view, panel === 'story' && link === null ? { page: 'sandbox' } : debugPage(panel, link))
+  navigate(
+    view,
+    panel === 'story' && link === null ? { page: 'sandbox' } : pageWithPanel(panel, link),
+  )
 }

@@ -1,6 +1,6 @@
 import { createElement, type ReactNode } from 'react'
 
-import { isLinked, type Page, type PageName, type PageNamed } from '../../route'
+import { isLinked, isTalk, type Page, type PageName, type PageNamed } from '../../route'
 import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
 import { FirstRunPage } from './first-run/FirstRunPage'
@@ -9,6 +9,7 @@ import { openAnyFile } from './sharing/open-any-file'
 
 // A new visitor needs none of these before the first click.
 const Screen = lazy(async () => (await import('../playground/screen/Screen')).Screen)
+const TalkPage = lazy(async () => (await import('../playground/talk/TalkPage')).TalkPage)
 const LearnPage = lazy(async () => (await import('../course/pages/LearnPage')).LearnPage)
 const LessonPage = lazy(async () => (await import('../course/lesson/LessonPage')).LessonPage)
 const CourseLessonPage = lazy(
@@ -56,7 +57,7 @@ const panels: PageView<'sandbox' | 'debug'> = {
   part: Screen,
   needsOwnCluster: true,
   key: 'panels',
-  draw: () => <Screen />,
+  draw: (route) => (isTalk(route) ? <TalkPage /> : <Screen />),
 }
 
 /** The view of every page. `route.ts` has its address. */
@@ -103,7 +104,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
     part: Figure2Run,
     draw: ({ line }) => <Figure2Run key={line} line={line} />,
   },
-  demos: { part: DemosPage, next: [LinkPage, Screen], draw: () => <DemosPage /> },
+  demos: { part: DemosPage, next: [LinkPage, TalkPage], draw: () => <DemosPage /> },
   wholeCourse: { part: WholeCourse, draw: () => <WholeCourse /> },
   solution: {
     part: SolutionPage,
@@ -131,6 +132,7 @@ export function viewOf<Name extends PageName>(page: Name): PageView<Name> {
 
 /** The code that a page needs before it can be drawn. */
 export function partOf(page: Page): LazyPart | null {
+  if (isTalk(page)) return TalkPage
   return page.page === 'lesson' ? lessonPart(page.name) : viewOf(page.page).part
 }
 

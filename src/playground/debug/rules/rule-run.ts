@@ -43,7 +43,7 @@ export async function recordRuleRun(rule: keyof Rules): Promise<RuleRun> {
   }
   return {
     run,
-    off: { sentence: off.sentence, event: off.deciding.event },
-    on: { sentence: on.sentence, event: on.last.event },
+    off: { sentence: off.said.at(-1)?.sentence ?? '', event: off.deciding.event },
+    on: { sentence: on.said.at(-1)?.sentence ?? '', event: on.last.event },
   }
 }

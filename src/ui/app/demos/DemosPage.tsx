@@ -23,8 +23,8 @@ export function DemosPage() {
     <ListPage>
       <h1>Demos</h1>
       <p className={listStyles.intro}>
-        Most take a minute or two, with → or a clicker. Take over at any moment to answer “what
-        if?”, and return with one button.
+        Each answers one question in a minute or two, with → or a clicker. “What if…” lets you
+        change something at any step.
       </p>
       <ul className={`${listStyles.cards} ${styles.demos}`}>
         {demos.map((demo) => (
@@ -71,8 +71,9 @@ function DemoCard({ demo }: { readonly demo: Demo }) {
 }
 
 /** The middle of a demo, which doesn't give its answer away, and its length. */
-async function previewOf(demo: Demo): Promise<{ readonly world: World; readonly steps: number }> {
-  const { substeps, worldAt } = await recordDemo(demo)
-  const middle = substeps[Math.floor((substeps.length - 1) / 2)]
-  return { world: worldAt(middle?.event ?? 0), steps: substeps.length }
+async function previewOf(
+  demo: Demo,
+): Promise<{ readonly world: World | null; readonly steps: number }> {
+  const { frames } = await recordDemo(demo)
+  return { world: frames[Math.floor(frames.length / 2) - 1]?.world ?? null, steps: frames.length }
 }

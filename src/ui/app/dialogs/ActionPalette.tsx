@@ -43,7 +43,8 @@ function Search({ onClose }: FormProps) {
     const { page } = viewStore.getState().route
     if (action.worksOn === 'any' || action.worksOn.includes(page)) return perform(action)
     // The action is about the servers that the lesson shows.
-    if (page === 'lesson') return run(() => takeOverLesson(stores).then(() => perform(action)))
+    if (page === 'lesson')
+      return run(() => takeOverLesson(stores, 'story').then(() => perform(action)))
     navigate(viewStore, { page: 'sandbox' })
     perform(action)
   }

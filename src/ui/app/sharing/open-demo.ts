@@ -2,17 +2,24 @@ import { RequestError } from '../../../core/lib/request-error'
 import { demoOfRun, findDemo, type Demo } from '../../../playground/demos/demos'
 import { recordDemo } from '../../../playground/demos/record-demo'
 import { savedInEntry } from '../../../playground/store/address'
-import { demoIn } from '../../../route'
+import { demoIn, isTalk, pageOfRun } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { showRun } from '../../playground/sharing/show-run'
+import { talks } from '../../playground/talk/use-talk'
 
-/** Shows the demo of a link, at its first substep. */
+/** Shows the demo of a link: its talk at the question, or else its run at the first substep. */
 export async function openDemo(link: string, stores: Stores): Promise<void> {
   const demo = findDemo(demoIn(link))
   if (demo === undefined)
     throw new RequestError('There is no demo of this name. “Demos” lists all of them.')
-  const { run } = await recordDemo(demo, eventInEarlierEntry(demo))
+  const earlier = eventInEarlierEntry(demo)
+  const { run, ...talk } = await recordDemo(demo, earlier)
   await showRun({ type: 'opened', run, complaints: [] }, stores)
+  talks.set(stores.cluster, talk)
+  const [question] = talk.frames
+  // A frame in another page has no talk.
+  const opensTalk = stores.place !== undefined && isTalk(pageOfRun(link)) && earlier === null
+  if (opensTalk && question !== undefined) await stores.cluster.goTo(question.world.count)
 }
 
 /** Releases up to 0.4.0 saved a demo's moment as that of a branch. */

@@ -1,11 +1,9 @@
 import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
-import type { World } from '../../../core/world/world'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
-import { setPresenting } from '../../../playground/store/navigate'
-import { showWhileLive } from '../../../playground/store/new-branch'
+import { saveInEntry } from '../../../playground/store/address'
 import { takeOverLesson } from '../../../playground/store/what-if'
 import { sections } from '../../../route'
 import { Source } from './Glossary'
@@ -130,35 +128,18 @@ export function TryItButton({
   readonly label: string
 }) {
   const stores = useStores()
-  const { cluster, clusterStore, viewStore } = stores
   const { run } = useRequest('notice')
-  const { phase } = usePlayerState(player)
+  const { phase, index } = usePlayerState(player)
   function tryIt(): void {
-    const { world } = clusterStore.getState()
-    if (player.lesson.goal !== null || world === null) return player.goTo(1)
-    run(async () => {
-      await takeOverLesson(stores)
-      setPresenting(viewStore, false)
-      showWhileLive(cluster, clusterStore, `Your turn. ${taskIn(world)}`, { lastsInForks: true })
-      await cluster.request({ type: 'play' })
-    })
+    const { goal, steps, title } = player.lesson
+    if (goal !== null) return player.goTo(1)
+    const met = steps.slice(0, index + 1).flatMap(({ parts }) => [...parts])
+    saveInEntry({ lessonTitle: title, lessonParts: [...new Set(met)] })
+    run(() => takeOverLesson(stores))
   }
   return (
     <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
       {label}
     </button>
   )
-}
-
-/** Something worth trying with the servers as a lesson leaves them. On a phone, a third line would hide the tools. */
-export function taskIn(world: World): string {
-  const servers = Object.values(world.servers)
-  const crashed = servers.find(({ status }) => status === 'down')
-  if (crashed !== undefined)
-    return `Send “put x=7”, then restart ${crashed.id}. When does its log get the write?`
-  if (world.links.cuts.length > 0)
-    return 'Send “put x=7”, then heal the network. Which logs change?'
-  if (servers.length < 3)
-    return 'Send “put x=7”, crash a server, then send “get x”. What brings the answer?'
-  return 'Send “put x=7”, then crash the leader. Does “get x” still find 7?'
 }

@@ -33,6 +33,8 @@ export interface Step {
   readonly subject?: Subject | undefined
   /** Whether the picture shows the step's own moment or the way there, and not a later one. */
   readonly isAtMoment?: boolean
+  /** Whether it is a frame of a talk, which shows no message that its sentence is not about. */
+  readonly isFrame?: boolean
 }
 
 /** The default is for a stage without a story: it marks no server, and turns no client's line grey. */

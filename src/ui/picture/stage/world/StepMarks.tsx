@@ -5,21 +5,21 @@ import { useStoryInGrain, useSubject } from '../../../actions/playback/use-story
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { divideOf } from '../../layout/divide'
-import { StepContext, useStage } from '../../layout/stage-context'
+import { StepContext, useStage, type Step } from '../../layout/stage-context'
 import linkStyles from '../../links/LinkLine.module.css'
 import { useWorldBefore } from '../../logs/world/use-world-before'
 
 /** Makes the ring and the rows in it mark what has changed in the current step of the story. */
 export function StepMarks({ children }: { readonly children: ReactNode }) {
+  return <StepContext value={useStoryStep()}>{children}</StepContext>
+}
+
+export function useStoryStep(): Step {
   const { steps, current } = useStoryInGrain()
   const from = steps[current]?.changesFrom ?? steps[current]?.from ?? 0
   const before = useWorldBefore() ?? null
   const { subject, isAtMoment } = useSubject()
-  const step = useMemo(
-    () => ({ from, before, subject, isAtMoment }),
-    [from, before, subject, isAtMoment],
-  )
-  return <StepContext value={step}>{children}</StepContext>
+  return useMemo(() => ({ from, before, subject, isAtMoment }), [from, before, subject, isAtMoment])
 }
 
 /** A faint line where a partition was before the current step. */

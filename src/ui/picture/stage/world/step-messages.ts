@@ -141,3 +141,9 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
   if (isForRead(message.to, message.round)) return 'yes'
   return subject.type === 'entry' && !isQuiet(flight, world) ? 'stored' : ''
 }
+
+/** The story has no step for heartbeats, so a frame of a talk that is about nothing else names them. */
+export function wordInFrame({ message }: InFlight, { isFrame }: Step): string {
+  const isHeartbeat = message.type === 'AppendEntries' && message.entries.length === 0
+  return isFrame === true && isHeartbeat ? 'heartbeat' : ''
+}

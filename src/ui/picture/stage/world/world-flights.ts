@@ -17,7 +17,7 @@ import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
 import { decidingMessages } from './deciding-messages'
-import { isBesideStep, lostInStep, wordInStep } from './step-messages'
+import { isBesideStep, lostInStep, wordInFrame, wordInStep } from './step-messages'
 
 /** What the drawing of a message depends on, besides the message. */
 interface Look {
@@ -84,7 +84,8 @@ export function createTraffic(
         const flights = drawnFlights(world, perMille)
         noteFirstLooks(first, flights, world)
         const drawn = flights.map((flight) => {
-          const word = subject === undefined ? '' : wordInStep(flight, subject, world)
+          const word =
+            subject === undefined ? wordInFrame(flight, step) : wordInStep(flight, subject, world)
           // The mark of a late reply could contradict the outcome on the client's line.
           const isPlain =
             first.get(flight.id) === 'quiet' ||
@@ -97,7 +98,7 @@ export function createTraffic(
           return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
         })
         // A talk's step shows only its own messages. In the sandbox, every one can be clicked.
-        const isTalk = isOnSlide || view.getState().route.isPresenting
+        const isTalk = isOnSlide || step.isFrame === true || view.getState().route.isPresenting
         const isPastStep = step.isAtMoment === true && state.present !== null
         return isTalk && isPastStep ? drawn.filter(({ tags }) => tags.length > 0) : drawn
       },

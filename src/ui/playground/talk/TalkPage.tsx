@@ -1,0 +1,99 @@
+import { useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
+
+import { findDemo } from '../../../playground/demos/demos'
+import type { Talk } from '../../../playground/demos/record-demo'
+import { savedInEntry } from '../../../playground/store/address'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { titleOfRun } from '../../../playground/store/title-of-run'
+import { demoIn, linkOf, whatIfIn } from '../../../route'
+import { usualParts } from '../../../runtime/scenario/language/picture-parts'
+import { useStory } from '../../actions/playback/use-story'
+import { useShortcuts } from '../../actions/use-shortcuts'
+import { useShownSentence } from '../../controls/time/shown-sentence'
+import type { PictureSpec } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import type { Step } from '../../picture/layout/stage-context'
+import { useStoryStep } from '../../picture/stage/world/StepMarks'
+import { ScreenTitle } from '../screen/ScreenTitle'
+import { DemoBar, DemoHeading } from './DemoBar'
+import { specOfTalk, stepOfFrame, TalkLayout } from './TalkLayout'
+import { talks, useTalk } from './use-talk'
+import { WhatIfBar } from './WhatIfBar'
+
+/** A lesson has no talk, and nor has a “what if” after a reload. */
+const noTalk: Talk = { frames: [], clients: 2, parts: [...usualParts] }
+const unmarked: Step = { from: Infinity, before: null }
+const invitation = 'Your turn. Change something, and see what Raft does.'
+
+/**
+ * A demo frame by frame, or a “what if” of a demo or a lesson. What if… only shows the actions. The first one begins a
+ * branch, so that a look at them stores nothing.
+ */
+export function TalkPage() {
+  const { cluster, viewStore } = useStores()
+  const link = useStore(viewStore, ({ route }) => linkOf(route)) ?? ''
+  const demo = findDemo(demoIn(link))
+  const talk = talks.get(cluster) ?? noTalk
+  const isWhatIf = whatIfIn(link) !== null
+  const [offeredAt, setOfferedAt] = useState<string | null>(null)
+  if (offeredAt !== null && offeredAt !== link) setOfferedAt(null)
+  const hasActions = isWhatIf || offeredAt === link
+  const player = useTalk(talk.frames, isWhatIf ? null : link)
+  const frame = player.isAtFrame ? talk.frames[player.index] : undefined
+  const spec = useSpec(talk, isWhatIf, demo === undefined)
+  const story = useToldStory(spec, isWhatIf, demo === undefined)
+  const step = useMemo(() => frame && stepOfFrame(frame), [frame])
+  useShortcuts(hasActions ? undefined : player)
+  useEffect(() => viewStore.setState({ grain: 'step' }), [viewStore])
+  const isEnd = player.index === 0 || player.index === talk.frames.length - 1
+  return (
+    <TalkLayout
+      title={titleOfRun(link)}
+      heading={
+        hasActions || demo === undefined ? (
+          <mark>{demo === undefined ? 'Try it' : 'What if…'}</mark>
+        ) : (
+          <DemoHeading demo={demo} />
+        )
+      }
+      spec={spec}
+      step={step ?? story.step}
+      sentence={frame === undefined ? story.sentence : hasActions ? invitation : frame.sentence}
+      isMarked={!hasActions && frame !== undefined && isEnd}
+      isMoving={player.isMoving}
+    >
+      <ScreenTitle />
+      {hasActions ? (
+        <WhatIfBar parts={spec.parts} onLeave={isWhatIf ? null : () => setOfferedAt(null)} />
+      ) : (
+        <DemoBar {...player} frames={talk.frames.length} onWhatIf={() => setOfferedAt(link)} />
+      )}
+    </TalkLayout>
+  )
+}
+
+/** Time runs in a “what if”, so it has timers. That of a lesson has only the parts that the learner has met. */
+function useSpec(talk: Talk, isWhatIf: boolean, isLesson: boolean): PictureSpec {
+  const [met] = useState(() => (isLesson ? savedInEntry().lessonParts : null))
+  return useMemo(() => {
+    const all = isWhatIf ? [...talk.parts, 'timers' as const] : talk.parts
+    return specOfTalk({ ...talk, parts: all.filter((part) => met?.includes(part) ?? true) })
+  }, [met, talk, isWhatIf])
+}
+
+/** The story's step and its sentence. A “what if” tells only what has happened since the user took over. */
+function useToldStory({ parts }: PictureSpec, isWhatIf: boolean, isLesson: boolean) {
+  const { cluster, debugStore } = useStores()
+  // A lesson hands over its own branch, and not a new one.
+  const [handedOverAt] = useState(() => (isLesson ? shownBranch(cluster.state()).length : 0))
+  const base = useFrameStore(debugStore, (state) => shownBranch(state).base)
+  const { steps, current } = useStory()
+  const step = useStoryStep()
+  const { text } = useShownSentence()
+  const isNew = (steps[current]?.event ?? 0) > (isLesson ? handedOverAt : base)
+  if (isWhatIf && !isNew) return { step: unmarked, sentence: invitation }
+  // The story speaks of leaders and terms.
+  return { step, sentence: parts.has('terms') ? text : invitation }
+}

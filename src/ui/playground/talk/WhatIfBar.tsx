@@ -1,0 +1,114 @@
+import { Fragment, useEffect, useRef } from 'react'
+
+import { isSubmitted, type Request } from '../../../core/world/request'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { setPresenting } from '../../../playground/store/navigate'
+import { showPanel } from '../../actions/page-actions'
+import { moveThroughRun } from '../../actions/playback/use-move'
+import { usePlayback } from '../../actions/playback/use-playback'
+import { timeActions } from '../../actions/time-actions'
+import { MoveButton } from '../../controls/time/TimeBar'
+import { PlayButton, useMoves, WayButton } from '../../controls/time/TimeButtons'
+import { useReplay } from '../../controls/time/use-replay'
+import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
+import type { Parts } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { logRestMs } from '../../picture/logs/log-view'
+import styles from './Talk.module.css'
+import { whatIfMenus } from './what-if-menus'
+
+type MenuName = keyof typeof whatIfMenus
+
+interface WhatIfBarProps {
+  readonly parts: Parts
+  /** Leads back while the user has not acted yet. Null once there is a “what if”. */
+  readonly onLeave: (() => void) | null
+}
+
+/** Four plain actions, the keys through time, and the way back. */
+export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
+  const moves = useMoves()
+  useReplay(usePlayback())
+  const actions = useRef<HTMLDivElement>(null)
+  // The button that has led here is gone.
+  useEffect(() => {
+    if (document.activeElement === document.body) actions.current?.querySelector('button')?.focus()
+  }, [])
+  return (
+    <div className={styles.bar} data-actions>
+      <div ref={actions} className={styles.actions} role="group" aria-label="Actions">
+        {(Object.keys(whatIfMenus) as MenuName[]).map((name) => (
+          <MenuButton key={name} name={name}>
+            <Items name={name} parts={parts} />
+          </MenuButton>
+        ))}
+      </div>
+      {onLeave === null && (
+        <div className={styles.keys} role="group" aria-label="Move through the story">
+          <MoveButton player={moves} to="previousStep" />
+          <PlayButton />
+          <MoveButton player={moves} to="nextStep" />
+        </div>
+      )}
+      <div className={styles.ways}>
+        <WayButton action={timeActions.copyToSandbox} className="btn" data-copy />
+        <WayButton action={timeActions.backToSource} className="btn ink" />
+        {onLeave !== null && (
+          <button type="button" className="btn ink" onClick={onLeave}>
+            Back to the demo
+          </button>
+        )}
+      </div>
+    </div>
+  )
+}
+
+function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts }) {
+  const { cluster, clusterStore, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
+  if (world === null) return null
+  function showWholeRun(): void {
+    viewStore.setState({ grain: 'substep' })
+    setPresenting(viewStore, false)
+    showPanel(viewStore, 'story')
+  }
+  const groups = whatIfMenus[name](world, parts).filter((group) => group.length > 0)
+  return (
+    <>
+      {groups.map((group, place) => (
+        <Fragment key={place}>
+          {place > 0 && <hr />}
+          {group.map(({ label, note, whyNot, requests }) => (
+            <MenuItem
+              key={label}
+              {...{ label, note, whyNot }}
+              onChoose={() => run(() => act(cluster, requests))}
+            />
+          ))}
+        </Fragment>
+      ))}
+      {name === 'More' && (
+        <>
+          <hr />
+          <MenuItem label="The whole run in detail" onChoose={showWholeRun} />
+        </>
+      )}
+    </>
+  )
+}
+
+/** A fault is a step of the story by itself. A command or a timeout runs on until it has one. */
+async function act(cluster: Debugger, requests: readonly Request[]): Promise<void> {
+  // Otherwise a request that the demo makes too would only lead on in the demo.
+  if (shownBranch(cluster.state()).origin === 'opened') await cluster.fork()
+  const answers = requests.map((request) => cluster.request(request))
+  // A command's answer may need time to pass.
+  await Promise.race([Promise.all(answers), cluster.settled()])
+  await cluster.caughtUp()
+  const needsTime = requests.some((request) => isSubmitted(request) || request.type === 'timeout')
+  if (needsTime && !cluster.isPlaying()) await moveThroughRun(cluster, 'nextStep')
+}

@@ -1,0 +1,131 @@
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+
+import type { Debugger, DebugState, Move } from '../../../playground/debug/debugger'
+import type { Frame, Talk } from '../../../playground/demos/record-demo'
+import { saveInEntry, savedInEntry } from '../../../playground/store/address'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { eventAt } from '../../../playground/story/timeline/milestones'
+import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
+import { readingMs } from '../../controls/time/shown-sentence'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+
+/** The talk of each page that has opened a demo. */
+export const talks = new WeakMap<Debugger, Talk>()
+
+export interface TalkPlayer {
+  /** The frame that is shown or on its way, or else the last one before the shown moment. */
+  readonly index: number
+  /** False if a script or a key has gone to an event between two frames. */
+  readonly isAtFrame: boolean
+  /** Whether the picture has yet to reach the frame. */
+  readonly isMoving: boolean
+  readonly goTo: (index: number) => void
+  readonly move: (to: Move) => void
+  /** Starts or stops turning the frames by themselves. */
+  readonly toggleMotion: () => void
+}
+
+/** Turns the frames of the demo at `link`. Its history entry keeps the frame. A null link leaves the run alone, as a “what if” does. */
+export function useTalk(frames: readonly Frame[], link: string | null): TalkPlayer {
+  const { cluster, debugStore } = useStores()
+  const { run } = useRequest('notice')
+  const shown = useFrameStore(debugStore, (state) => placeIn(frames, state))
+  const [target, setTarget] = useState(() => firstFrame(link, frames))
+  const [isPlaying, setPlaying] = useState(false)
+  const motion = useRef<AbortController>(null)
+  const index = target ?? shown.index
+  const isAtFrame = target !== null || shown.isAtFrame
+
+  function goTo(to: number, plays = false): void {
+    const frame = frames[to]
+    if (frame === undefined) return
+    motion.current?.abort()
+    const { signal } = (motion.current = new AbortController())
+    setTarget(to)
+    run(() => showFrame(cluster, frame, plays, signal))
+  }
+  function move(to: Move): void {
+    setPlaying(false)
+    if (to === 'nextStep') goTo(index + 1, target === null)
+    if (to === 'previousStep') goTo(isAtFrame ? index - 1 : index)
+    if (to === 'start' || to === 'end') goTo(to === 'start' ? 0 : frames.length - 1)
+  }
+
+  if (target !== null && shown.isAtFrame && shown.index === target) setTarget(null)
+  const onEnter = useEffectEvent(() => goTo(firstFrame(link, frames) ?? -1))
+  useLayoutEffect(() => {
+    onEnter()
+    return () => {
+      motion.current?.abort()
+      setTarget(null)
+      setPlaying(false)
+    }
+  }, [link])
+  useEffect(() => {
+    // After a microtask, because a new address is written in one.
+    if (link !== null)
+      queueMicrotask(() => saveInEntry({ frame: isAtFrame ? { link, index } : null }))
+  }, [link, index, isAtFrame])
+
+  const restMs = isPlaying && target === null ? readingMs(frames[index]?.sentence ?? '') : null
+  const onRead = useEffectEvent(() =>
+    index + 1 < frames.length ? goTo(index + 1, true) : setPlaying(false),
+  )
+  useEffect(() => {
+    const timer = restMs === null ? undefined : setTimeout(onRead, restMs)
+    return () => clearTimeout(timer)
+  }, [restMs, index])
+
+  const toggleMotion = () => setPlaying(!isPlaying)
+  return { index, isAtFrame, isMoving: target !== null, goTo, move, toggleMotion }
+}
+
+/** The frame that the history entry has for a link. The stills' pager may have turned to it while the app was loading. */
+function firstFrame(link: string | null, frames: readonly Frame[]): number | null {
+  const { frame } = savedInEntry()
+  return frame?.link === link && frame.index in frames ? frame.index : null
+}
+
+function placeIn(
+  frames: readonly Frame[],
+  state: DebugState,
+): Pick<TalkPlayer, 'index' | 'isAtFrame'> {
+  const event = state.moment?.event ?? shownBranch(state).length
+  const index = frames.findLastIndex(
+    (frame) => branchOf(frame, state) === state.shown && frame.world.count <= event,
+  )
+  return { index: Math.max(0, index), isAtFrame: frames[index]?.world.count === event }
+}
+
+function branchOf({ isOtherEnding }: Frame, { branches }: DebugState): string | undefined {
+  return branches.filter(({ origin }) => origin === 'opened')[Number(isOtherEnding)]?.id
+}
+
+/** How long the way to a frame is played, in real milliseconds: at a twentieth of real speed, within these bounds. */
+const playedMs = { least: 600, most: 1800, perWorldMs: 20 }
+
+/** If time has passed on the way to a frame, `plays` shows that, so that timers are seen to run. */
+export async function showFrame(
+  cluster: Debugger,
+  frame: Frame,
+  plays: boolean,
+  signal?: AbortSignal,
+): Promise<void> {
+  const { world, before } = frame
+  const branch = branchOf(frame, cluster.state())
+  const worldMs = before === null ? 0 : (world.at - before.at) / 1000
+  if (plays && worldMs > 1 && !matchMedia('(prefers-reduced-motion: reduce)').matches) {
+    const { least, most, perWorldMs } = playedMs
+    const length = Math.min(most, Math.max(least, worldMs * perWorldMs))
+    const { timeline } = shownBranch(cluster.state())
+    const end = performance.now() + length
+    for (let left = length; left > 0 && signal?.aborted !== true; left = end - performance.now()) {
+      const at = Math.floor(world.at - (1000 * worldMs * left) / length)
+      await cluster.goTo(Math.min(eventAt(timeline, at), world.count - 1), branch, at)
+      await afterMs(frameMs)
+    }
+  }
+  if (signal?.aborted !== true) await cluster.goTo(world.count, branch)
+}

@@ -1,0 +1,91 @@
+import { entries } from '../../../core/lib/persistent-map'
+import { leaderOf } from '../../../core/world/queries'
+import type { Request } from '../../../core/world/request'
+import type { ServerSlot, World } from '../../../core/world/world'
+import { offerOf, type Action, type Offer } from '../../actions/action'
+import { clusterActions } from '../../actions/cluster-actions'
+import { lastWrittenKey, nextValue } from '../../actions/command-target'
+import { isDown, isLeader, serverActions, type ServerSubject } from '../../actions/server-actions'
+import type { Parts } from '../../parts/picture-context'
+
+export interface WhatIfItem extends Pick<Offer, 'label' | 'whyNot' | 'requests'> {
+  readonly note?: string | undefined
+}
+
+type Groups = readonly (readonly WhatIfItem[])[]
+
+/** The four menus of a “what if”, in groups. They name no part of the picture that is hidden. */
+export const whatIfMenus = {
+  Write: (world, parts) => [
+    toEachLeader(world, parts, `Write x=${nextValue(world)}`, (server) => {
+      const write = { type: 'put', key: 'x', value: nextValue(world), isOnce: true } as const
+      return { ...write, server, mode: null, as: clientIn(world) }
+    }),
+  ],
+  Crash: (world, parts) => [forEach(serverActions.crashOrRestart, world, parts, () => true)],
+  Cut: (world, parts) => [
+    forEach(serverActions.cutOffOrReconnect, world, parts, () => true),
+    [
+      { ...offerOf(clusterActions.halves, { world, isPaused: true }), label: 'Split in two' },
+      offerOf(clusterActions.healAll, { world, isPaused: true }),
+    ],
+  ],
+  More(world, parts) {
+    const key = lastWrittenKey(world)
+    const canTimeOut = (slot: ServerSlot) => parts.has('timers') && !isDown(slot) && !isLeader(slot)
+    return [
+      toEachLeader(world, parts, `Read ${key}`, (server) => {
+        return { type: 'get', key, server, mode: null, as: clientIn(world) }
+      }),
+      forEach(serverActions.timeOut, world, parts, canTimeOut),
+    ]
+  },
+} satisfies Readonly<Record<string, (world: World, parts: Parts) => Groups>>
+
+/** Where two servers lead, the user chooses between them. Without roles in the picture, the newest one gets the command. */
+function toEachLeader(
+  world: World,
+  parts: Parts,
+  label: string,
+  requestTo: (server: ServerSlot['id']) => Request,
+): readonly WhatIfItem[] {
+  const leaders = Object.values(world.servers).filter(
+    (slot) => isLeader(slot) && (parts.has('roles') || slot.id === leaderOf(world)),
+  )
+  if (leaders.length === 0) {
+    const note = parts.has('roles') ? 'needs a leader' : 'not now'
+    return [{ label, note, whyNot: 'No server takes commands now. Let time go on.', requests: [] }]
+  }
+  return leaders.map(({ id }) => ({
+    label: parts.has('roles') ? `${label} at ${id}` : label,
+    whyNot: null,
+    requests: [requestTo(id)],
+  }))
+}
+
+/**
+ * The scenario's client A, whom the visitor has met and who has a session, or else the page's own. No earlier command has
+ * the number of this event as its serial number.
+ */
+function clientIn(world: World): { readonly client: string; readonly serial: number } | null {
+  const hasSession = Object.values(world.servers).some(
+    ({ server }) =>
+      server !== null && [...entries(server.store.sessions)].some(([id]) => id === 'A'),
+  )
+  return hasSession ? { client: 'A', serial: world.count + 1 } : null
+}
+
+function forEach(
+  action: Action<ServerSubject>,
+  world: World,
+  parts: Parts,
+  applies: (slot: ServerSlot) => boolean,
+): readonly WhatIfItem[] {
+  return Object.values(world.servers)
+    .filter(applies)
+    .map((slot) => {
+      const offer = offerOf(action, { world, slot })
+      const note = parts.has('roles') && isLeader(slot) ? 'leader' : undefined
+      return { ...offer, label: offer.searchLabel ?? offer.label, note }
+    })
+}
