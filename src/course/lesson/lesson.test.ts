@@ -92,6 +92,7 @@ describe('the steps of a lesson', () => {
 Hide: terms, roles
 say "One."
 step Start was = 2, 3
+section "The vote"
 timeout S1
 skip "S1 asks # twice."
 settle
@@ -118,7 +119,11 @@ hide copies`)
 
   it('tell of skipped lines with the next sentence, and play only the others', () => {
     expect(lesson.steps.map(({ skip }) => skip)).toEqual([null, 'S1 asks # twice.', null])
-    expect(linesTo(lesson, 1).played.map(({ number }) => number)).toEqual([7])
+    expect(linesTo(lesson, 1).played.map(({ number }) => number)).toEqual([8])
+  })
+
+  it('begin a section at the first sentence after its line', () => {
+    expect(lesson.steps.map(({ section }) => section)).toEqual([null, 'The vote', null])
   })
 
   it('have numbers as answers in rising order', () => {

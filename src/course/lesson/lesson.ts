@@ -72,6 +72,8 @@ export interface LessonStep {
   readonly name: string | null
   /** The numbers under which it was published. */
   readonly was: readonly number[]
+  /** The name of the section that begins with this step, if one does. */
+  readonly section: string | null
   /** The parts of the picture that are drawn. */
   readonly parts: ReadonlySet<PicturePart>
   /** The faults that `label` lines give the links. Absent before the first such line. */
@@ -172,10 +174,12 @@ function stepsOf(scenario: Scenario): readonly LessonStep[] {
   let parts: ReadonlySet<PicturePart> = new Set([...usualParts, ...legacyParts(scenario)])
   let linkLabels: LinkRules | undefined
   let skip: string | null = null
+  let section: string | null = null
   for (const line of scenario.lines) {
     const { statement } = line
     const last = steps.at(-1)
     if (statement?.type === 'skip') skip = statement.text
+    if (statement?.type === 'section') section = statement.text
     if (statement?.type === 'show') parts = new Set([...parts, ...statement.parts])
     if (statement?.type === 'hide')
       parts = new Set([...parts].filter((part) => !statement.parts.includes(part)))
@@ -189,6 +193,7 @@ function stepsOf(scenario: Scenario): readonly LessonStep[] {
         say: statement,
         name: null,
         was: [],
+        section,
         parts,
         linkLabels,
         skip,
@@ -198,6 +203,7 @@ function stepsOf(scenario: Scenario): readonly LessonStep[] {
         lines: [],
       })
       skip = null
+      section = null
     } else if (last !== undefined)
       steps[steps.length - 1] = withLine({ ...last, parts, linkLabels }, line)
   }
@@ -266,6 +272,7 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
   switch (statement?.type) {
     case 'step':
       return { ...step, name: statement.name, was: statement.was }
+    case 'section':
     case 'show':
     case 'hide':
     case 'label':

@@ -25,6 +25,8 @@ export interface PictureSpec {
   readonly hasQuestion?: boolean
   /** Whether the learner makes the moves. */
   readonly isBoard?: boolean
+  /** While a step is played: the world at its end. */
+  readonly after?: World | null
   readonly supposition?: Supposition | undefined
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number

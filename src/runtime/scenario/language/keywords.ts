@@ -89,6 +89,7 @@ const traits = {
   pace: head,
   show: { ...head, describesStep: true },
   hide: { ...head, describesStep: true },
+  section: { ...ofStep, hasText: true, describesStep: false },
   say: { ...ofStep, hasText: true },
   step: ofStep,
   code: { ...ofStep, hasText: true },

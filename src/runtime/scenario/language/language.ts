@@ -259,6 +259,7 @@ const lessons: LanguageSection = {
     { line: 'level 1', does: '1 for beginners, to 5' },
     { line: 'minutes 3', does: 'how long it takes' },
     { line: 'pace 2', does: 'each step reaches its picture within so many seconds' },
+    { line: 'section "A new leader"', does: 'names the following steps in the progress bar' },
     { line: 'say "S2 is in term {S2.term}."', does: 'one or two sentences for the learner' },
     { line: 'step who-leads was=4,5', does: 'its name in addresses, and its earlier numbers' },
     { line: 'show copies fields', does: 'draws these parts, from this step on' },

@@ -206,7 +206,7 @@ describe('all errors of a file are said', () => {
       '2:1 Expected one of cluster, spare, opt, seed, node, ready, timeout, deliver, drop, hold, dup, release, settle, ' +
         'crash, hb, restart, checkquorum, snapshot, abort, complete, freeze, thaw, disk, part, cut, heal, put, append, ' +
         'del, cas, incr, exists, get, register, wait, run, clock, transfer, add, promote, demote, remove, conf, joint, setconf, mark, fork, expect, recording, event, ' +
-        'title, about, source, ask, pick, order, hint, code, level, minutes, pace, par, moves, goal, lost, say, look, suppose, step, show, hide, label, skip, right, wrong, not `fly`.',
+        'title, about, source, ask, pick, order, hint, code, level, minutes, pace, par, moves, goal, lost, section, say, look, suppose, step, show, hide, label, skip, right, wrong, not `fly`.',
     )
   })
 

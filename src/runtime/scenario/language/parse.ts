@@ -250,6 +250,7 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ...withFields(['level'], { count: wholeFrom(1, 5) }),
   ...withFields(['minutes', 'pace', 'par', 'moves'], { count: wholeFrom(1, 60) }),
   ...table(['goal', 'lost'], parseGoal),
+  ...withFields(['section'], { text: readText }),
   ['say', parseSay],
   ...withFields(['look'], { at: readTarget }),
   ['suppose', parseSuppose],

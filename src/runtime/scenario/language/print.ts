@@ -104,6 +104,7 @@ const printers: {
   pace: count,
   show: (s) => s.parts,
   hide: (s) => s.parts,
+  section: text,
   say: text,
   step: (s) => (s.was.length === 0 ? [s.name] : [s.name, `was=${s.was.join(',')}`]),
   code: text,

@@ -145,6 +145,8 @@ type LessonStatement =
   | { readonly type: 'code'; readonly text: string }
   /** The moves of the solution in the file, and the most that the learner may need. */
   | { readonly type: 'par' | 'moves'; readonly count: number }
+  /** Names the steps from the next `say` line on, up to the next section. */
+  | { readonly type: 'section'; readonly text: string }
   /** Sentences for the learner. Each `{S1.term}` in the text stands for the value at that moment. */
   | { readonly type: 'say'; readonly text: string; readonly values: readonly StateKey[] }
   /** What the sentences speak of. The page highlights it. */

@@ -62,7 +62,10 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
     fc.record({ type: is('clock'), server, ratePerMille: fc.integer({ min: 100, max: 10_000 }) }),
     fc.record({ type: one(['conf', 'joint'] as const), server, voters: list }),
     fc.record({ type: is('setconf'), servers: list, voters: list }),
-    fc.record({ type: one(['title', 'about', 'source', 'hint'] as const), text: anyText }),
+    fc.record({
+      type: one(['title', 'about', 'source', 'hint', 'section'] as const),
+      text: anyText,
+    }),
     fc.record({ type: one(['level', 'minutes', 'pace', 'par', 'moves'] as const), count: upTo(5) }),
     fc.record({
       type: one(['goal', 'lost'] as const),

@@ -62,11 +62,13 @@ export function stepRow(): string {
     .join(' | ')
 }
 
-/** Clicks a step's dot on the slide's timeline. Steps are counted from 1. */
+/** Clicks a step on the slide's timeline: its dot, or its share of a lesson's bar. Steps are counted from 1. */
 export function clickStep(step: number): void {
   const line = find('[role=slider][aria-label="Shown step"]')
   line.getBoundingClientRect = () => new DOMRect(0, 0, 100, 24)
-  const clientX = Number.parseFloat(all('i', line)[step - 1]?.style.left ?? '')
+  const dot = all('i', line)[step - 1]
+  const share = 100 / Number(line.getAttribute('aria-valuemax'))
+  const clientX = dot === undefined ? (step - 0.5) * share : Number.parseFloat(dot.style.left)
   fireEvent.pointerDown(line, { clientX })
   fireEvent.pointerUp(line, { clientX })
 }

@@ -1,4 +1,4 @@
-import { useRef, useState, type PointerEvent, type ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { useTintOf } from '../../parts/picture-context'
 import { useTimelineTerms } from '../../parts/TermColours'
@@ -6,6 +6,7 @@ import { useScaledSize } from '../../parts/use-size'
 import styles from './StepSlider.module.css'
 import type { Player } from './player'
 import { sliderKeys } from './use-move-keys'
+import { useStepPointer } from './use-step-pointer'
 
 interface StepSliderProps {
   readonly player: Player
@@ -26,7 +27,7 @@ export function StepSlider({ player, label = 'Shown step', above, children }: St
   // The dots stay where they are under a pointer that drags.
   const axis = isHeld ? { ...wanted, first: Math.min(first, steps.length - wanted.count) } : wanted
   if (axis.first !== first) setFirst(axis.first)
-  const { props, hover } = usePointer(axis, player, setHeld)
+  const { props, hover } = useStepPointer((part) => placeAt(axis, part), player, setHeld)
   const left = (place: number) => `${partOf(axis, place) * 100}%`
   const nameOf = (place: number) =>
     place < 0 ? 'Start' : place < steps.length ? `Step ${place + 1}` : 'End'
@@ -70,45 +71,6 @@ export function StepSlider({ player, label = 'Shown step', above, children }: St
       </div>
     </div>
   )
-}
-
-/** Goes to the step under the pointer as long as its button is down, and names the step under a mouse. */
-function usePointer(axis: StoryAxis, player: Player, onHold: (is: boolean) => void) {
-  const [hover, setHover] = useState<number | null>(null)
-  const held = useRef<number | null>(null)
-
-  function placeOf({ clientX, currentTarget }: PointerEvent): number {
-    const { left, width } = currentTarget.getBoundingClientRect()
-    return placeAt(axis, (clientX - left) / width)
-  }
-
-  function goTo(place: number): void {
-    if (place === held.current) return
-    held.current = place
-    player.goTo(place)
-  }
-
-  function letGo(): void {
-    held.current = null
-    onHold(false)
-  }
-
-  const props = {
-    onPointerDown(pointer: PointerEvent) {
-      if (pointer.button !== 0) return
-      pointer.currentTarget.setPointerCapture(pointer.pointerId)
-      onHold(true)
-      goTo(placeOf(pointer))
-    },
-    onPointerMove(pointer: PointerEvent) {
-      if (pointer.pointerType === 'mouse') setHover(placeOf(pointer))
-      if (held.current !== null) goTo(placeOf(pointer))
-    },
-    onPointerUp: letGo,
-    onPointerCancel: letGo,
-    onPointerLeave: () => setHover(null),
-  }
-  return { props, hover }
 }
 
 /**

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 
 import { courseLesson } from '../../../course/lesson/course-text'
 import { lessonWords } from '../../../course/testing/lesson-words'
@@ -62,6 +62,24 @@ it('a step tells what it skips, and can be replayed and paused', async () => {
   await pressByKey(app, 'Continue')
   await says(/Both vote\./u)
   await becomes(() => controls('Replay')[0]?.matches(':disabled, [aria-disabled=true]'), false)
+})
+
+it('a step that hides the messages that it leaves in flight does not play them either', async () => {
+  const text =
+    'cluster S1 S2 S3\ntimeout S1\ndeliver RV\nsay "Both vote."\ndeliver RVR\nsay "S1 wins."\nstep won\nhide messages'
+  const app = await openSlides(`${scenarioLink(text)}&step=won`)
+  await showsStep('S1 wins.')
+  const played = new Set<string | undefined>()
+  const observer = new MutationObserver(() => {
+    if (all('[data-messages=true] [data-role=leader]').length === 0) return
+    for (const { dataset } of all('[data-message]')) played.add(dataset['message'])
+  })
+  observer.observe(document.body, { subtree: true, childList: true, attributes: true })
+  onTestFinished(() => observer.disconnect())
+  await app.user.keyboard('k')
+  await waitFor(() => expect(played).toContain('RequestVoteResponse'))
+  await showsStep('S1 wins.')
+  expect([...played]).toEqual(['RequestVoteResponse'])
 })
 
 it('a puzzle gives hints and a solution by keys, and keeps its moves for another try', async () => {

@@ -5,7 +5,6 @@ import type { Move } from '../../../playground/debug/debugger'
 import { Sentence } from './Sentence'
 import { useMove } from '../../actions/playback/use-move'
 import type { Player } from '../../controls/time/player'
-import { StepSlider } from '../../controls/time/StepSlider'
 import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -17,6 +16,7 @@ import { shownSlideStore } from '../../picture/slide/shown-slide'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { MethodRows } from './Method'
+import { ProgressBar } from './ProgressBar'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { QuestionForm } from './QuestionForm'
 import { Interlude, StepCode, StepText } from './StepText'
@@ -42,7 +42,8 @@ interface LessonSlide {
 export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
   const stores = useStores()
   const { lesson } = player
-  const { index, text, phase, banner, still, before, problem, isAsking } = usePlayerState(player)
+  const { index, text, phase, banner, still, before, after, problem, isAsking } =
+    usePlayerState(player)
   const puzzle = usePuzzle(player)
   const slidePlayer = useSlidePlayer(player, puzzle, onEnter)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
@@ -52,8 +53,8 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   // A puzzle's prediction may be skipped. It hides nothing after the first move.
   const isOpen = isAsking && (puzzle?.moves ?? 0) === 0
   const spec = useMemo(
-    () => ({ ...specOf(lesson, index, isOpen), before: earlier, overwrites }),
-    [lesson, index, isOpen, earlier, overwrites],
+    () => ({ ...specOf(lesson, index, isOpen), before: earlier, after, overwrites }),
+    [lesson, index, isOpen, earlier, after, overwrites],
   )
   const view = viewOf(spec.parts)
   const words = (
@@ -91,7 +92,8 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     futures: still == null && !isAsking && futuresOf(lesson),
     still,
     banner,
-    timeline: slidePlayer.steps.length > 1 ? <StepSlider player={slidePlayer} /> : null,
+    timeline:
+      slidePlayer.steps.length > 1 ? <ProgressBar lesson={lesson} player={slidePlayer} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
   useSharedFrame(content, text)

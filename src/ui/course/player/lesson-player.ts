@@ -31,6 +31,8 @@ export interface Playback {
   readonly still: Stores | null
   /** The world that the servers' changes are marked against. Null while they may be in another step. */
   readonly before: World | null
+  /** The world that the step's motion leads to. Null at rest. */
+  readonly after: World | null
   /** The answer whose reason is shown. */
   readonly chosen: Answer | null
   readonly problem: string | null
@@ -306,18 +308,26 @@ export class LessonPlayer<Played extends Playable = Lesson> {
       return { ...start, phase: 'loading', still: isRecorded ? null : stores }
     }
     const { stores: still } = await this.rehearsed(index - 1)
+    const { world: after } = stores.clusterStore.getState()
     return banner === null
       ? {
           ...start,
           phase: 'moving',
           still: isReady && !isReplay ? null : still,
           before: stores.before ?? null,
+          after,
         }
-      : { ...start, phase: 'covered', banner, still }
+      : { ...start, phase: 'covered', banner, still, after }
   }
 }
 
-const atRest = { phase: 'ready', banner: null, isPaused: false, isAhead: false } as const
+const atRest = {
+  phase: 'ready',
+  banner: null,
+  after: null,
+  isPaused: false,
+  isAhead: false,
+} as const
 
 function aheadAt({ stores }: RehearsedStep): Pick<Playback, 'still' | 'isAhead'> {
   return { still: stores, isAhead: true }

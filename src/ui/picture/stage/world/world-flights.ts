@@ -1,4 +1,5 @@
 import { spokenFlight } from '../../../../core/explain/messages'
+import { get } from '../../../../core/lib/persistent-map'
 import { serversOf } from '../../../../core/world/queries'
 import type { InFlight, World } from '../../../../core/world/world'
 import type { ClusterState } from '../../../../playground/store/cluster-store'
@@ -81,7 +82,7 @@ export function createTraffic(
     const arrived = perMille === 0 ? decidingIn(state) : []
     return {
       flights() {
-        const flights = drawnFlights(world, perMille)
+        const flights = drawnFlights(world, perMille).filter((each) => !isForLaterStep(each, spec))
         noteFirstLooks(first, flights, world)
         const drawn = flights.map((flight) => {
           const word =
@@ -133,6 +134,11 @@ export function noteFirstLooks(
     first.set(flight.id, look)
     if (look === 'word') room--
   }
+}
+
+/** A step that hides the messages that it leaves in flight doesn't show them while it is played either. */
+function isForLaterStep({ id }: InFlight, { parts, after }: PictureSpec): boolean {
+  return !parts.has('messages') && after != null && get(after.inFlight, id) !== undefined
 }
 
 function ringFlight(flight: InFlight, look: Look, spec: PictureSpec, view: ViewStore): RingFlight {
