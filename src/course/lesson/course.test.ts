@@ -6,7 +6,14 @@ import { practiceText } from '../practice/practice-text'
 import { measureLesson, median, minutesOf } from '../testing/lesson-length'
 import { lessons, puzzles } from '../../runtime/scenario/testing/scenario-files'
 import { chapters, lessonFiles, readLesson, type Chapter } from './course'
-import { chapterAfter, kindOf, lessonAfter, progressName, requiredPart } from './outline'
+import {
+  chapterAfter,
+  kindOf,
+  lessonAfter,
+  progressName,
+  requiredPart,
+  shortLesson,
+} from './outline'
 import { isBreakIt } from './puzzle'
 import { courseText } from './course-text'
 import { answerWords, type Lesson, type Question } from './lesson'
@@ -40,6 +47,27 @@ it.each(['bad-mesh', 'cloudflare-2020'])(
     ).resolves.not.toEqual([])
   },
 )
+
+it('the 15 minutes explains each word where it first matters, and consensus by a majority', () => {
+  const { steps } = readLesson({ name: shortLesson, text: courseText(shortLesson) ?? '' })
+  const firstWith = (words: RegExp) => steps.find(({ say }) => words.test(say.text))?.name
+  const firstShowing = (part: PicturePart) => steps.find(({ parts }) => parts.has(part))?.name
+  expect(firstWith(/called consensus.*Kubernetes/u)).toBe(steps[0]?.name)
+  expect(firstWith(/called an index/u)).toBe(firstShowing('logs'))
+  expect(firstWith(/colour/u)).toBe(firstShowing('terms'))
+  expect(firstWith(/“done”/u)).toBe('committed')
+  expect(firstWith(/pale/u)).toBe('crash')
+  expect(firstWith(/consensus needs only a majority/u)).toBe(steps.at(-1)?.name)
+})
+
+it('without the shortcut of `sessions`, a retry after another client’s command gets the stored answer', async () => {
+  const text = (courseText('sessions') ?? '').replace(
+    /^.* # the change, instead of: (.*)\nexpect .*$/mu,
+    '$1\nsettle\nexpect op.B=ok:3 op.A.lost=ok:2 S2.kv.n=3 broken=none',
+  )
+  expect(text).toContain('op.A.lost=ok:2')
+  await expect(measureLesson(readLesson({ name: 'sessions', text }))).resolves.not.toEqual([])
+})
 
 describe('the course', () => {
   it('keeps each file in the folder of its kind', () => {

@@ -17,9 +17,12 @@ interface MethodRowsProps {
   readonly isAsking: boolean
 }
 
-/** The rows that the learner's answers have filled in so far. Null unless the step is one of the three. */
+/** The rows that the learner's answers have filled in so far. Null unless the step is one of the three, or is named `method` and looks back at them. */
 export function MethodRows({ lesson: { steps }, index, isAsking }: MethodRowsProps) {
-  const first = index - rows.findIndex(({ id }) => steps[index]?.name?.endsWith(id))
+  const first =
+    steps[index]?.name === 'method'
+      ? steps.slice(0, index).findLastIndex(({ name }) => name?.endsWith(rows[0].id))
+      : index - rows.findIndex(({ id }) => steps[index]?.name?.endsWith(id))
   const answers = rows.flatMap(({ id }, i) => {
     const step = steps[first + i]
     return step?.question != null && step.name?.endsWith(id) === true

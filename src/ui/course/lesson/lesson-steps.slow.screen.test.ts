@@ -15,7 +15,15 @@ import {
   waitFor,
   type OpenedApp,
 } from '../../app/testing/open-app'
-import { all, arrivesAt, find, linksIn, noticesOf, textsOf } from '../../app/testing/read-page'
+import {
+  all,
+  arrivesAt,
+  find,
+  linksIn,
+  noticesOf,
+  seesTexts,
+  textsOf,
+} from '../../app/testing/read-page'
 import {
   answerMarks,
   openSlides,
@@ -361,6 +369,15 @@ describe('the course', () => {
     expect(rows()).toEqual([promise, '', ''])
     await app.press('The leader, when it counts copies')
     await waitFor(() => expect(rows()).toEqual([promise, 'The leader, when it counts copies', '']))
+  })
+
+  it('shows the filled rows again where a step looks back at the method', async () => {
+    await openSlides('#/learn/reply-first/method')
+    await seesTexts('[aria-label=Method] span', [
+      '“I will have the entry after a crash.”',
+      'The leader, when it counts copies',
+      'S2 replies, then crashes before it writes',
+    ])
   })
 
   it('is done before its optional steps, which “Go deeper” opens', async () => {

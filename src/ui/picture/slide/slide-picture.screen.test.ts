@@ -108,11 +108,23 @@ it('writes an old entry’s own term inside a message of a later term', async ()
 it.each([
   ['figure-8', 's5-wins', '[data-words=S3]', /voted for\sS5/u],
   ['two-saves', 'two-leaders', '[data-words=S3]', /voted for\sS5/u],
+  ['two-saves', 'during-save', '[data-words=S3]', /^saving its vote for\sS1$/u],
+  ['sessions', 'second-client', '[data-client=A]', /n=3$/u],
+  ['sessions', 'second-client', '[data-client=B]', /n=3$/u],
+  ['in-15-minutes', 'committed', '[data-client=A]', /done/u],
   ['remove-server', 'removal-unfinished', '[data-words=S1]', /^not a member$/u],
   ['answer-by-index', 'done', '[data-client=A]', /done, but lost/u],
   ['lost-vote', 'write-lost', '[data-client=A]', /done, but lost/u],
 ])('draws what the sentence of %s/%s is about', async (name, step, selector, text) => {
   expect(textOf(find(selector, await drawStep(courseText(name) ?? '', step)))).toMatch(text)
+})
+
+it.each([
+  ['committed', false],
+  ['done', true],
+])('shows the values of the 15 minutes only once a sentence applies them: %s', async (step, is) => {
+  const picture = await drawStep(courseText('in-15-minutes') ?? '', step)
+  expect(textOf(picture).includes('values')).toBe(is)
 })
 
 it.each([

@@ -39,7 +39,7 @@ it.each([
     ['Terms and Votes', 'Election Safety'],
     stale,
     '2 safety rules broken',
-    'Broken: Terms and Votes (a term or vote was forgotten), Election Safety',
+    'Broken: Terms and Votes (a term or vote was not kept), Election Safety',
   ],
   [
     ['Leader Completeness', 'State Machine Safety', 'Leader Completeness'],

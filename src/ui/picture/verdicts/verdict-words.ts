@@ -72,7 +72,7 @@ const faultWords = new Map(
     'State Machine Safety': null,
     'Monotonic Indexes': 'commitIndex or lastApplied fell',
     Durability: 'a promise was not on disk',
-    'Terms and Votes': 'a term or vote was forgotten',
+    'Terms and Votes': 'a term or vote was not kept',
     'Exactly Once': 'a command ran twice',
     'Configuration Overlap': 'majorities need not overlap',
     Linearizability: 'an answer was wrong',

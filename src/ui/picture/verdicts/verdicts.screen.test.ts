@@ -55,7 +55,7 @@ it('the verdict of a lesson covers only the run up to the moment that is shown',
   const only = inLesson({}, createElement(SafetyVerdict), createElement(BrokenRules))
   const { cluster, debugStore } = await openPicture(twoLeaders, only)
   await seesTexts(safety, ['2 safety rules broken'])
-  const forgotten = 'Broken: Terms and Votes (a term or vote was forgotten)'
+  const forgotten = 'Broken: Terms and Votes (a term or vote was not kept)'
   expect(textsOf('[role=alert]')).toEqual([`${forgotten}, Election Safety`])
   // S2's second vote is the first fault. There are two leaders only later.
   const secondVote = debugStore.getState().branches.at(-1)?.violations[0]?.event ?? NaN

@@ -30,7 +30,7 @@ export function serverWords(id: ServerId, told: Told): RowWords {
   const [slot, { subject }] = [world.servers[id], step]
   if (slot === undefined) return { counts: [], phrases: [] }
   const counts = countsAt(world, id, spec, step)
-  const vote = counts.length === 0 ? voteOf(id, told) : null
+  const vote = counts.length === 0 ? (unsavedVote(id, told) ?? voteOf(id, told)) : null
   // A lesson that hides the ring wants only its logs looked at, and an election's votes.
   if (!parts.has('ring') && parts.has('logs'))
     return { counts, phrases: vote === null ? [] : [vote] }
@@ -91,6 +91,18 @@ function hiddenFaults(id: ServerId, world: World): readonly Phrase[] {
     const isOwn = place?.type === 'server' && place.server === id
     return isOwn && verb !== 'Restart' && verb !== 'Thaw' ? { text: place.label, tone: 'bad' } : []
   })
+}
+
+/** A vote that waits for the disk. Only a written lesson stops there; elsewhere the words would flicker. */
+function unsavedVote(id: ServerId, { world, spec }: Told): Phrase | null {
+  const slot = world.servers[id]
+  const raft = slot?.server?.raft
+  if (spec.kind !== 'writtenLesson' || world.disk !== 'hand' || !spec.parts.has('roles'))
+    return null
+  if (slot === undefined || raft?.votedFor == null || raft.votedFor === id) return null
+  const isSaved = slot.disk.currentTerm === raft.currentTerm && slot.disk.votedFor === raft.votedFor
+  const text = `saving its vote for\u00a0${raft.votedFor}`
+  return isSaved ? null : { text, short: 'saving its vote', tone: 'strong' }
 }
 
 /** A voter's vote, or why it has refused. Outside a lesson, or without its ring, votes matter only during an election. */
