@@ -47,7 +47,7 @@ export interface DebugByName {
    * no step if it is true already. Rejects after `timeoutMs` of real time, by default 60,000.
    */
   stepUntil(condition: string, options?: { readonly timeoutMs?: number }): Promise<void>
-  /** Resolves when all earlier moves, forks and replays are finished, including those by keys. */
+  /** Resolves when all earlier moves, new branches and replays are finished, including those by keys. */
   settled(): Promise<void>
   /** Shows the present of the live servers. */
   backToPresent(): Promise<void>
@@ -55,7 +55,7 @@ export interface DebugByName {
   backToOwn(): Promise<void>
   /** Continues the servers from the moment that is shown, in a new branch. */
   fork(): Promise<void>
-  /** Forks before an event, and repeats everything that was done after it. */
+  /** Starts a branch before an event, and repeats everything that was done after it. */
   replayWithout(event: number): Promise<void>
   /** The events from `from` to `to` as sentences, both included. */
   told(from: number, to: number): Promise<readonly string[]>

@@ -56,7 +56,7 @@ export interface RaftDebug {
   backToPresent(): Promise<void>
   /** The same as `raft.backToOwn`. */
   backToOwn(): Promise<void>
-  /** Goes back to where the user last worked: the own cluster, or a fork of it. */
+  /** Goes back to where the user last worked: the own cluster, or a branch of it. */
   backToSandbox(): Promise<void>
   /** Replaces the breakpoints. Each is `{ id, breakpoint, isOn }`, as in `state().breakpoints`. */
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
@@ -66,7 +66,7 @@ export interface RaftDebug {
   runBackUntil(breakpoint: Breakpoint): Promise<void>
   /** Ends a `runUntil` or another long task. */
   stopRunning(): void
-  /** Pauses, and takes an event of the live branch as the present. A request there drops the later events instead of forking. */
+  /** Pauses, and takes an event of the live branch as the present. A request there drops the later events instead of starting a branch. */
   pauseAt(event: number): Promise<void>
   /** Plays on after a breakpoint or `pauseAt`, unless one of the events since then hits a breakpoint. */
   resume(): Promise<void>
@@ -86,7 +86,7 @@ export interface RaftDebug {
   rename(branch: string, name: string): void
   /** Adds a mistake to the story and the timeline of a branch. */
   markMistake(branch: string, mistake: MistakeMark): void
-  /** Makes `backToSandbox` return to the forks of this branch. */
+  /** Makes `backToSandbox` return to the branches that start from this one. */
   markOwnWork(branch: string): void
   /** Runs a function, and resolves with its result. A branch that begins meanwhile is not stored until the user acts in it. */
   byLesson<T>(act: () => Promise<T>): Promise<T>

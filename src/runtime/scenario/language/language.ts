@@ -46,7 +46,7 @@ interface LanguageWord {
 export function languageDocument(): string {
   return [
     '# The scenario language',
-    'Except for its last section, this document is generated from `language.ts`, like the help on the page. Its examples are one scenario when read from top to bottom, and a test runs it.',
+    'Except for its last section, this page is generated from `language.ts`. Its examples together are one scenario.',
     ...language.flatMap(sectionText),
   ]
     .join('\n\n')
@@ -100,8 +100,8 @@ const beginning: LanguageSection = {
 const time: LanguageSection = {
   title: 'Timers and time',
   says: [
-    'Timers only fire when a line says so. `wait` lets time pass without firing any.',
-    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `opt disk=hand`, writes still wait for `complete`. The same `seed` always gives the same run, in the simulator and on real servers, because the page still makes one thing happen after the other.',
+    '`wait` lets time pass without firing a timer.',
+    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `opt disk=hand`, writes still wait for `complete`. The same `seed` always gives the same run, also on real servers, because events still happen one at a time.',
   ],
   lines: [
     { line: 'hb S1', does: 'the leader sends AppendEntries to all, with the entries they lack' },
@@ -140,8 +140,8 @@ const network: LanguageSection = {
 const clients: LanguageSection = {
   title: 'Clients',
   says: [
-    'Each request has a name and goes to the server after `@`. The part of the name before the dot is the client: `c1.a` and `c1.b` are two requests of c1. Serial numbers count up by themselves; `seq=` sets one, to send the same request again. A server that doesn’t lead answers with the leader it knows, and one that is down doesn’t answer.',
-    'A client has a session from the start, unless its first line is `register`. The servers keep a limited number of sessions and close the least recently used ones. A client without a session gets `fail:expired` until it registers again.',
+    'Each request has a name and goes to the server after `@`. The part of the name before the dot is the client: `c1.a` and `c1.b` are two requests of c1. Serial numbers count up by themselves; `seq=` sets one, to send the same request again.',
+    'A client has a session from the start, unless its first line is `register`. The servers close the least recently used sessions beyond a limit. A client without a session gets `fail:expired` until it registers again.',
     'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. `nil` means that there is no value.',
   ],
   lines: [
@@ -175,7 +175,7 @@ const clients: LanguageSection = {
 const aroundServers: LanguageSection = {
   title: 'Servers and disks',
   says: [
-    'A server that crashes keeps what is on its disk: term, vote, log and snapshot. Messages that it has sent stay in flight. Writes are complete before their line ends. With `opt disk=hand` they wait for `complete`, and a crash loses them. If half of a write is missing, the server cuts it off, or refuses to start if it may have confirmed it.',
+    'A server that crashes keeps what is on its disk: term, vote, log and snapshot. Messages that it has sent stay in flight. With `opt disk=hand`, writes wait for `complete`, and a crash loses them. If half of a write is missing, the server cuts it off, or refuses to start if it may have confirmed it.',
   ],
   lines: [
     { line: 'restart S3', does: 'starts with what is on its disk' },
@@ -205,7 +205,7 @@ const aroundServers: LanguageSection = {
 const members: LanguageSection = {
   title: 'Leadership and members',
   says: [
-    'A membership change is a log entry and counts as soon as a server has stored it. A leader refuses a change while another one is not committed, and before it has committed an entry of its own term. `conf` and `joint` ask the server that they name. `add`, `promote`, `demote` and `remove` ask the leader of the latest term.',
+    'A membership change is a log entry and counts as soon as a server has stored it. A leader refuses a change until it has committed the previous one, and an entry of its own term. `conf` and `joint` ask the server that they name. `add`, `promote`, `demote` and `remove` ask the leader of the latest term.',
   ],
   lines: [
     { line: 'put c2.a y=1 @S1', does: 'an entry of its own term' },
@@ -306,7 +306,7 @@ const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
     'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution. What the last `say` line says is shown when the goal is reached.',
-    'The goal is a condition, as for breakpoints on the page. It can also name a property of Figure 3: `violated(ElectionSafety)` holds once a term has had two leaders, even one after the other. The goal must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+    'The goal is a condition, as for breakpoints. It can also name a property of Figure 3: `violated(ElectionSafety)` holds once a term has had two leaders, even one after the other. The goal must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
@@ -324,7 +324,7 @@ const puzzles: LanguageSection = {
 const branches: LanguageSection = {
   title: 'Branches',
   says: [
-    'A mark keeps the whole state of the run: servers, disks, messages, clocks, options and requests. A fork goes back to it, as often as you like. Requests made since then are forgotten.',
+    'A mark keeps the whole state of the run: servers, disks, messages, clocks, options and requests. `fork` starts a branch from it, as often as you like. Requests made since then are forgotten.',
   ],
   lines: [
     { line: 'mark before', does: 'names this moment “before”' },
@@ -337,7 +337,7 @@ const branches: LanguageSection = {
 const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
-    'A scenario can carry a recorded run, as a lesson that was made from a run does. Its `recording` lines may stand anywhere after `cluster`, and the editor folds them away. White space and line breaks in a recording don’t matter, so a lesson survives mail. A long text in straight quotation marks may go on in the next line, unless that line is a statement or a comment. A `>` before a line is ignored. An `event` reports a damaged recording with its lines.',
+    'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. White space and line breaks in a recording don’t matter, so a lesson survives mail. A long text in straight quotation marks may go on in the next line, unless that line is a statement or a comment. A `>` before a line is ignored.',
     'A scenario may have several recordings, so made lessons can be joined, with or without their first lines. A later `cluster` line begins another lesson, with its own servers and its own recording. Within a lesson, the first events belong to the first recording. A later `event` belongs to the next recording below it, or else to the last one. If the first recording stands above all events, a later `event` belongs to the nearest one above it. The page and `run` warn of a recording without events, and of events that start again above their only recording or on both sides of it. If one lesson uses several recordings, the events of each must not go back, because that looks like a lesson that has lost its recording.',
     '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
     'Other lines continue from the event, with time paused. A client of your own has no session there until it has a `register` line. The next `event` line returns to the recording.',
@@ -382,7 +382,7 @@ const otherOptions = optionList
 export const options: LanguageSection = {
   title: 'Options',
   says: [
-    'The defaults are in parentheses. A default of true or false means that both are possible. The page’s own clusters start with most of these options on, but a scenario starts with its own defaults.',
+    'The defaults are in parentheses. They differ from those of the page’s own clusters.',
     `The page’s other options can be set, too: ${list(otherOptions)}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
     `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
   ],
@@ -436,8 +436,8 @@ const details: LanguageSection = {
   says: [
     'A leader sends AppendEntries when it is elected, with each new entry, after a refusal, after a snapshot has arrived, for a read with `readindex`, and for `hb`. A new commit index alone sends nothing: followers learn it from the next message. Each message has all entries that the follower lacks. If the leader has those only in its snapshot, it sends InstallSnapshot instead. With `flow=true`, messages are limited by `maxInflight` and `maxEntries`, and nextIndex moves when they are sent.',
     'A server counts as hearing from a leader if it received AppendEntries or InstallSnapshot of its own term less than 150 ms ago, by its own clock. Then it refuses pre-votes, and with `sticky=true` it ignores candidates. A server that has restarted has not heard from a leader, and its commit index is that of its snapshot.',
-    'A server that doesn’t lead answers `redirect:` with the leader that it knows, or `?`. If a leader steps down or crashes, its waiting writes stay `pending` for ever, and its waiting reads fail with `lost-leadership`. During a transfer of leadership, writes fail with `transferring`. A lease lasts for 150 ms from the start of the latest heartbeat round that a majority answered.',
-    'A leader steps down once a configuration without it is committed. It ends joint consensus by itself as soon as the joint configuration is committed.',
+    'A server that doesn’t lead answers `redirect:` with the leader that it knows, or `?`, and one that is down doesn’t answer. If a leader steps down or crashes, its waiting writes stay `pending` for ever, and its waiting reads fail with `lost-leadership`. During a transfer of leadership, writes fail with `transferring`. A lease lasts for 150 ms from the start of the latest heartbeat round that a majority answered.',
+    'A leader steps down once a configuration without it is committed. It ends joint consensus once the joint configuration is committed.',
   ],
   lines: [],
   words: [],
@@ -469,7 +469,7 @@ export const language: readonly LanguageSection[] = [
   {
     title: 'A file',
     says: [
-      'A scenario is plain text, usually in a file `NAME.raft`. Each line is one statement: a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored.',
+      'A scenario is a text file, `NAME.raft`. Each line has a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored.',
       'Time is paused while a scenario runs, and only its lines make things happen: except during `run`, no timer fires, no message arrives and no client asks by itself. What a line causes, such as an answer or a vote, is in flight when the line ends. So a file has the same result in the simulator and on the real servers of a page.',
       'A scenario starts a new run. It ends after its last line, or at a line that can’t be carried out. If an expectation doesn’t hold, the page reports it, and the run continues.',
     ],
@@ -494,8 +494,8 @@ export const language: readonly LanguageSection[] = [
   {
     title: 'Mistakes',
     says: [
-      'The whole text is checked before its first line runs. Each mistake is reported with its line, its column and what was expected there, or the word that was probably meant. Later lines that only suffer from it get no error. That covers unknown words and values, lines in the wrong place, and names of servers, requests and marks that no earlier line has introduced.',
-      'Some lines can only fail while they run: no message matches, or the server is down. The run ends there, with the reason. Membership changes don’t end the run if the leader refuses them; check its answer with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
+      'The whole text is checked before its first line runs. Each mistake is reported once, with its line and column. That covers unknown words and values, lines in the wrong place, and names of servers, requests and marks that no earlier line has introduced.',
+      'Some lines can only fail while they run: no message matches, or the server is down. The run ends there, with the reason. A refused membership change doesn’t end it; check that with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
       'A file has at most 256 KiB and 5,000 lines of 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],
     lines: [],
