@@ -124,12 +124,12 @@ for (const viewport of [
     await page.goto('./?speed=0#/learn/figure-8/4', { waitUntil: 'commit' })
     await expect(learn.earlyServers).toHaveCount(5)
     await expect(learn.earlyStage).toBeInViewport({ ratio: 0.99 })
-    const placesIn = async (root: 'lesson-frame' | 'root') => ({
+    const placesIn = async (root: 'still' | 'root') => ({
       sentence: await learn.places(root, 'sentence'),
       picture: [...(await learn.places(root, 'servers')), ...(await learn.places(root, 'entries'))],
       rowsWithWords: (await learn.places(root, 'words')).length / 2,
     })
-    const early = await placesIn('lesson-frame')
+    const early = await placesIn('still')
     sendApp()
     await expect(learn.earlyText).toHaveCount(0)
     const { sentence, picture, rowsWithWords } = await placesIn('root')

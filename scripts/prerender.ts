@@ -1,9 +1,11 @@
 import { parentPort } from 'node:worker_threads'
 
 import { lessonFiles } from '../src/course/lesson/course'
+import { demos, runOfDemo } from '../src/playground/demos/demos'
 import { firstFrameHtml } from '../src/ui/app/first-run/first-frame-html'
-import { drawCourse } from '../src/ui/app/lesson-still/draw-stills'
+import { drawAll } from '../src/ui/app/stills/draw-stills'
 
 /* The thread that draws pages without a browser, while the site is bundled (`site-build.ts`). */
-parentPort?.postMessage({ firstPage: firstFrameHtml(), names: lessonFiles.map(({ name }) => name) })
-parentPort?.postMessage(await drawCourse())
+const names = [...demos.map(runOfDemo), ...lessonFiles.map(({ name }) => name)]
+parentPort?.postMessage({ firstPage: firstFrameHtml(), names })
+parentPort?.postMessage(await drawAll())

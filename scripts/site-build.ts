@@ -57,7 +57,7 @@ function hashOf(text: string): string {
 }
 
 /**
- * Adds the first page to the built HTML, and writes the pages of each lesson into a file, so that a visitor sees either
+ * Adds the first page to the built HTML, and writes the pages of each lesson and demo into a file, so that a visitor sees either
  * before the app has arrived.
  */
 function firstFrame(): Plugin {
@@ -98,7 +98,7 @@ interface Drawing {
   readonly firstPage: string
   /** The folder of the stills. Its name changes with the code that draws them. */
   readonly folder: string
-  /** The lessons that have stills. */
+  /** The lessons and demos that have stills. */
   readonly names: readonly string[]
   /** Waits for the files of that folder. */
   readonly stills: () => Promise<Files>
@@ -108,7 +108,7 @@ interface Drawing {
 async function drawPages(): Promise<Drawing> {
   const [program, script] = await Promise.all([
     buildPrerender(),
-    earlyScript('src/ui/app/lesson-still/show-still.ts', 'es'),
+    earlyScript('src/ui/app/stills/show-still.ts', 'es'),
   ])
   // Drawing makes many short-lived objects, so a larger young generation saves collections.
   const resourceLimits = { maxYoungGenerationSizeMb: 192 }
@@ -117,12 +117,12 @@ async function drawPages(): Promise<Drawing> {
   const [{ firstPage, names }] = (await messages.next()).value
   const code = readdirSync(program).map((file) => readFileSync(join(program, file), 'utf8'))
   async function stills(): Promise<Files> {
-    const [lessons] = (await messages.next()).value
+    const [drawn] = (await messages.next()).value
     await thread.terminate()
     // `npm start` ends by a signal, after which nothing is cleaned up.
     rmSync(program, { recursive: true })
     const files: Record<string, string> = { 'show.js': script }
-    for (const name of names) files[`${name}.json`] = JSON.stringify(lessons[name])
+    for (const name of names) files[`${name}.json`] = JSON.stringify(drawn[name])
     return files
   }
   return { firstPage, names, folder: `stills/${versionOf([script, ...code])}/`, stills }

@@ -190,7 +190,7 @@ function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
 
 /** Shows why this page has no cluster. In the console and in tests, any use of `raft` throws the same text. */
 function refuse(title: string, text: string, way: Way | null = null): void {
-  document.getElementById('lesson-frame')?.remove()
+  document.getElementById('still')?.remove()
   createRoot(root).render(
     <PlainPage title={title} text={text} way={way} sections={way === null ? {} : sections} />,
   )

@@ -1,6 +1,6 @@
-import { parseRoute, type LessonPage, type Page } from './route'
+import { demoIn, isTalk, pageOfRun, parseRoute, type Page } from './route'
 import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
-import type * as Still from './ui/app/lesson-still/show-still'
+import type * as Still from './ui/app/stills/show-still'
 
 /** The longest time for which a still keeps the app from loading. */
 const stillWaitMs = 2000
@@ -40,9 +40,9 @@ async function start(file: string): Promise<void> {
   const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
   const route = parseRoute(location.hash)
   // On a slow network, the app's files would otherwise crowd the still out.
-  if (route?.page === 'lesson' && !isOtherPage(new URL(location.href).searchParams))
+  if (route !== null && !isOtherPage(new URL(location.href).searchParams))
     await Promise.race([
-      requestStill(route).catch(() => {}),
+      requestStills(route).catch(() => {}),
       new Promise((resolve) => setTimeout(resolve, stillWaitMs)),
     ])
   // Not in the HTML: there, the browser would read the app before it draws.
@@ -52,20 +52,27 @@ async function start(file: string): Promise<void> {
   await import(/* @vite-ignore */ app)
 }
 
-/** Shows a lesson's page as the build has drawn it. Resolves when it has arrived. If it doesn't, the app draws the page. */
-async function requestStill({ name, step }: LessonPage): Promise<void> {
+/** Shows a lesson or a demo as the build has drawn it. Resolves when that has arrived. If it doesn't, the app draws the page. */
+async function requestStills(route: Page): Promise<void> {
   const { hash } = location
   const [folder, ...names] = metaContent('stills').split(' ')
+  const name = route.page === 'lesson' ? route.name : talkIn(route)
   // A service worker has the app at hand.
-  if (!names.includes(name) || navigator.serviceWorker?.controller) return
-  const [{ showStill }, stills] = await Promise.all([
+  if (name === null || !names.includes(name) || navigator.serviceWorker?.controller) return
+  const [{ showLesson, showDemo }, stills] = await Promise.all([
     import(/* @vite-ignore */ new URL(`${folder}show.js`, location.href).href) as Promise<
       typeof Still
     >,
     fetch(`${folder}${name}.json`).then((file) => file.json() as Promise<Still.LessonStills>),
     addLink('stylesheet', `${folder}show.css`, { id: 'still-styles' }),
   ])
-  void showStill(stills, step, hash)
+  void (route.page === 'lesson' ? showLesson(stills, route.step, hash) : showDemo(stills, hash))
+}
+
+/** The name of the stills of the talk that a page opens, or null. */
+function talkIn(route: Page): string | null {
+  if (route.page !== 'link' || route.kind !== 'demo' || !isTalk(pageOfRun(route.link))) return null
+  return `demo-${demoIn(route.link)}`
 }
 
 function metaContent(name: string): string {

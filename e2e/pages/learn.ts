@@ -125,7 +125,7 @@ export class Learn {
 
   /** The page that a lesson's link shows before the app has arrived. */
   get earlyText(): Locator {
-    return this.page.locator('#lesson-frame')
+    return this.page.locator('#still')
   }
 
   earlyNote(label: string): Locator {
@@ -142,7 +142,7 @@ export class Learn {
 
   /** The middles of some parts, as x, y, x, y…, in the early page or in the app's. */
   async places(
-    page: 'lesson-frame' | 'root',
+    page: 'still' | 'root',
     parts: 'servers' | 'entries' | 'words' | 'sentence',
   ): Promise<readonly number[]> {
     const attribute = { servers: 'place', entries: 'entry', words: 'words', sentence: 'sentence' }

@@ -8,24 +8,34 @@ export interface Size {
   readonly height: number
 }
 
+export interface FirstSize extends Size {
+  readonly ring?: Size
+}
+
 /** The size that elements have before the first layout, where a picture is drawn without a browser. */
-export const FirstSizeContext = createContext<Size | null>(null)
+export const FirstSizeContext = createContext<FirstSize | null>(null)
 
 /** The size of an element in whole pixels, or null before the first layout. */
 export function useSize<E extends HTMLElement>(): Measured<E> {
-  return useMeasured(false)
+  return useMeasured(false, useContext(FirstSizeContext))
+}
+
+/** The same for a ring, which may be drawn for another size than the rest. */
+export function useRingSize<E extends HTMLElement>(): Measured<E> {
+  const first = useContext(FirstSizeContext)
+  return useMeasured(false, first?.ring ?? first)
 }
 
 /** The same in pixels that grow with the browser's font size, for a drawing whose lengths go through `rem`. */
 export function useScaledSize<E extends HTMLElement>(): Measured<E> {
-  return useMeasured(true)
+  return useMeasured(true, useContext(FirstSizeContext))
 }
 
 type Measured<E> = readonly [RefObject<E | null>, Size | null]
 
-function useMeasured<E extends HTMLElement>(isScaled: boolean): Measured<E> {
+function useMeasured<E extends HTMLElement>(isScaled: boolean, first: Size | null): Measured<E> {
   const element = useRef<E>(null)
-  const [size, setSize] = useState(useContext(FirstSizeContext))
+  const [size, setSize] = useState(first)
   useLayoutEffect(() => {
     const { current } = element
     if (current === null) return

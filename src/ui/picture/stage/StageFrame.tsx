@@ -7,7 +7,7 @@ import { StageContext } from '../layout/stage-context'
 import { layoutStage, type Moved } from '../layout/stage-layout'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useSize } from '../../parts/use-size'
+import { useRingSize } from '../../parts/use-size'
 import styles from './Stage.module.css'
 
 interface StageFrameProps {
@@ -25,7 +25,7 @@ export function StageFrame(props: StageFrameProps) {
   const { ring, isOnSlide, moved, hasCaptions, focusedLink = null, children } = props
   const servers = useFrameStore(ring, (model) => model.servers)
   const sides = useDataStore(ring, (model) => model.sides?.() ?? [])
-  const [element, size] = useSize<HTMLDivElement>()
+  const [element, size] = useRingSize<HTMLDivElement>()
   const loop = useMemo(() => createFrameLoop(ring), [ring])
   useEffect(() => (element.current ? loop.start(element.current) : undefined), [loop, element])
   const layout = useMemo(

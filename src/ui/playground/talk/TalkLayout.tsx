@@ -10,7 +10,6 @@ import {
 } from '../../parts/picture-context'
 import { Region } from '../../parts/Region'
 import { WorldColours } from '../../parts/TermColours'
-import { FirstSizeContext, type Size } from '../../parts/use-size'
 import { ShownCommands } from '../../picture/commands/ShownCommands'
 import { EndFaultChip, EndFaultMenu } from '../../picture/faults/EndFaultChip'
 import { StepContext, type Step } from '../../picture/layout/stage-context'
@@ -29,15 +28,13 @@ interface TalkLayoutProps {
   /** Whether the sentence is a demo's question or its answer, which stand out. */
   readonly isMarked?: boolean
   readonly isMoving?: boolean
-  /** For a picture that is drawn without a browser. */
-  readonly sizes?: Readonly<Record<'ring' | 'rows', Size>>
   /** The bar below the sentence. */
   readonly children: ReactNode
 }
 
 /** The page of a demo or a “what if”: a title, the picture, one sentence and one bar. The build draws it too. */
 export function TalkLayout(props: TalkLayoutProps) {
-  const { title, heading, spec, step, sentence, isMarked, isMoving = false, sizes } = props
+  const { title, heading, spec, step, sentence, isMarked, isMoving = false } = props
   return (
     <main className={styles.talk} data-talk>
       <div className={styles.head} data-link-title>
@@ -50,16 +47,12 @@ export function TalkLayout(props: TalkLayoutProps) {
             <ShownCommands>
               <div className={styles.ring}>
                 <Region name="The servers">
-                  <FirstSizeContext value={sizes?.ring ?? null}>
-                    <SlideStage hasRows />
-                  </FirstSizeContext>
+                  <SlideStage hasRows />
                 </Region>
               </div>
               <div className={styles.rows}>
                 <Region name="The logs">
-                  <FirstSizeContext value={sizes?.rows ?? null}>
-                    <TalkRows />
-                  </FirstSizeContext>
+                  <TalkRows />
                 </Region>
               </div>
               <div className={styles.dock} data-dock />

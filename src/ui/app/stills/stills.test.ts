@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { drawStills } from './draw-stills'
+import { drawLesson } from './draw-stills'
 import { createMarkup, type Markup } from './markup'
 
 const text = `cluster S1 S2 S3
@@ -19,9 +19,9 @@ function textAt(markup: Markup, place: number): string {
 }
 
 it('a still has its own sentence and its open question, and nothing that answers it', async () => {
-  const { markup, steps } = await drawStills({ name: 'votes', text })
+  const { markup, steps } = await drawLesson({ name: 'votes', text })
   expect(steps.map(({ labels }) => labels)).toEqual([['asks', 1], [2]])
-  const [first, second] = steps.map(({ page }) => textAt(markup, page))
+  const [first, second] = steps.map(({ drawings }) => textAt(markup, drawings[0]!.page))
   expect(first).toContain('S1 asks <b> & is in term 1.Who wins?')
   expect(first).toContain('candidate')
   expect(first).not.toContain('Both have voted.')

@@ -1,0 +1,149 @@
+import { keyOf } from '../../parts/pressed-key'
+import { textScale } from '../../parts/text-scale'
+import type { FirstSize, Size } from '../../parts/use-size'
+import { nodeAt, type Markup } from './markup'
+
+/** The pages of a lesson's steps or of a demo's frames, as the build has drawn them (`draw-stills.tsx`). */
+export interface Stills {
+  readonly markup: Markup
+  readonly steps: readonly StepStill[]
+}
+
+export interface StepStill {
+  /** The first one whose media query matches is shown. */
+  readonly drawings: readonly Drawing[]
+  /** Whether Next needs the app: at a question, and at a lesson's end. */
+  readonly needsApp: boolean
+}
+
+export interface Drawing {
+  readonly media: string
+  /** The size that the picture's parts were drawn for. */
+  readonly size: FirstSize
+  /** The place of the page in the markup. */
+  readonly page: number
+}
+
+export interface Pager {
+  /** Presses the app's button in the place of the one that has waited for it. */
+  handOver(root: Element): void
+}
+
+interface PagerOptions {
+  readonly first: number
+  readonly onTurn: (index: number) => void
+  /** Once the app has drawn the page, it gets the keys. */
+  readonly hasApp: () => boolean
+  readonly signal: AbortSignal
+}
+
+const turns: Readonly<Record<string, number>> = {
+  PageDown: 1,
+  PageUp: -1,
+  ArrowRight: 1,
+  ArrowLeft: -1,
+  Enter: 1,
+  ' ': 1,
+}
+
+/** The buttons whose press is passed on to the app. They have the same order there. */
+const passedOn = '[data-what-if], fieldset button, [data-next]'
+
+/** Shows stills in an element, and turns them by Back, Next and a clicker's keys. Any other button says that it waits. */
+export function startPager(frame: HTMLElement, stills: Stills, options: PagerOptions): Pager {
+  const { onTurn, hasApp, signal } = options
+  const [page, status] = [frame.appendChild(document.createElement('div')), addStatus(frame)]
+  let index = options.first
+  let pressed = -1
+  const redraw = () => draw(page, stills.markup, stills.steps[index])
+
+  function turn(by: number): void {
+    if (by > 0 && stills.steps[index]?.needsApp === true)
+      return wait(page.querySelector('[data-next]'))
+    if (stills.steps[index + by] === undefined) return
+    const hadFocus = page.contains(document.activeElement)
+    index += by
+    pressed = -1
+    redraw()
+    status.say(page.querySelector('[data-sentence]')?.textContent ?? '', false)
+    if (hadFocus) page.querySelector<HTMLElement>(by > 0 ? '[data-next]' : '[data-back]')?.focus()
+    onTurn(index)
+  }
+  function wait(button: Element | null): void {
+    pressed = button === null ? -1 : [...page.querySelectorAll(passedOn)].indexOf(button)
+    status.say('One moment: this needs the rest of the page, which is still loading.', true)
+  }
+  function onClick({ target }: MouseEvent): void {
+    const button = target instanceof Element ? target.closest('button') : null
+    if (button?.matches('[data-back]') === true) turn(-1)
+    else if (button?.matches('[data-next]') === true) turn(1)
+    else if (button !== null) wait(button)
+  }
+  function onKeyDown(event: KeyboardEvent): void {
+    const { altKey, ctrlKey, metaKey, shiftKey, target } = event
+    const key = keyOf(event)
+    const isOnControl = target instanceof Element && target.matches('button, a')
+    const isPressing = isOnControl && (key === 'Enter' || key === ' ')
+    const by = altKey || ctrlKey || metaKey || shiftKey || isPressing ? undefined : turns[key]
+    if (by === undefined || hasApp()) return
+    event.preventDefault()
+    event.stopImmediatePropagation()
+    if (!event.repeat) turn(by)
+  }
+
+  redraw()
+  page.addEventListener('click', onClick, { signal })
+  addEventListener('keydown', onKeyDown, { signal, capture: true })
+  addEventListener('resize', redraw, { signal })
+  // Text changes its size when its font arrives. Not every document has fonts.
+  const { fonts } = document as Partial<Document>
+  fonts?.addEventListener('loadingdone', redraw, { signal })
+  return { handOver: (root) => root.querySelectorAll<HTMLElement>(passedOn)[pressed]?.click() }
+}
+
+/** A line for screen readers, which can also be shown above the page. */
+function addStatus(frame: HTMLElement): { say(text: string, isShown: boolean): void } {
+  const status = frame.appendChild(document.createElement('p'))
+  status.role = 'status'
+  status.style.cssText = `position: fixed; inset: 3.5rem 1rem auto; z-index: 9; width: fit-content; margin: auto;
+    padding: 0.5rem 1rem; border-radius: 1rem; background: var(--text); color: var(--bg); opacity: 0; pointer-events: none`
+  return {
+    say(text, isShown) {
+      status.textContent = text
+      status.style.opacity = isShown ? '1' : '0'
+    },
+  }
+}
+
+/** The parts of a picture that are drawn for a size in pixels. Style sheets lay out the rest of the page. */
+const scaledParts = '[data-stage], section[data-form], [data-timing] div:has(> svg)'
+
+/** The words can be read and scrolled, but the picture can't be used yet. */
+const unusable = '[data-slide], [data-stage], section[data-form], [role=slider], input, select'
+
+function draw(page: HTMLElement, markup: Markup, step: StepStill | undefined): void {
+  const drawing = step?.drawings.find(({ media }) => matchMedia(media).matches)
+  if (drawing === undefined) return
+  page.replaceChildren(nodeAt(markup, drawing.page))
+  for (const part of page.querySelectorAll<HTMLElement>(scaledParts)) {
+    // Only the ring doesn't grow with the text.
+    const { width, height, ring = drawing.size } = drawing.size
+    const scaled = { width: width * textScale(), height: height * textScale() }
+    scaleToFit(part, part.matches('[data-stage]') ? ring : scaled)
+  }
+  for (const part of page.querySelectorAll<HTMLElement>(unusable)) part.inert = true
+}
+
+/** Gives an element the size that it was drawn for, and scales it into the middle of the room that the page gave it. */
+function scaleToFit(drawing: HTMLElement, size: Size): void {
+  const { style, offsetWidth, offsetHeight } = drawing
+  const scale = Math.min(offsetWidth / size.width, offsetHeight / size.height)
+  style.flex = 'none'
+  style.width = `${size.width}px`
+  style.height = `${size.height}px`
+  style.margin = `${(offsetHeight - size.height) / 2}px ${(offsetWidth - size.width) / 2}px`
+  style.scale = String(scale)
+  // In a wide room beside a ring, the rows begin at the left edge.
+  if (offsetWidth > size.width && drawing.matches(':is([data-view=both], [data-talk]) section'))
+    style.translate = `${(scale * size.width - offsetWidth) / 2}px`
+}

@@ -1,0 +1,136 @@
+import type { LessonFile } from '../../../course/lesson/outline'
+import type { StepLabel } from '../../../route'
+import { startPager, type StepStill, type Stills } from './pager'
+
+export interface LessonStills extends Stills, LessonFile {
+  readonly steps: readonly LessonStill[]
+}
+
+export interface LessonStill extends StepStill {
+  /** All that an address may call the step, and the address that the app gives it. */
+  readonly labels: readonly StepLabel[]
+  readonly link: string
+}
+
+/** The app draws for the window's own size, so its picture differs a little from the still. A fade hides that. */
+const fadeMs = 250
+
+/** Shows a lesson from a step on, unless the visitor has left the address `hash` meanwhile. Its address follows the pager. */
+export async function showLesson(
+  stills: LessonStills,
+  label: StepLabel | null,
+  hash: string,
+): Promise<void> {
+  // With this, the app needn't wait for the texts of all lessons (`early-text.ts`).
+  const source = { id: 'lesson-source', name: stills.name, content: stills.text }
+  // An app that shows the lesson already would start its player anew.
+  if (document.querySelector('[data-sentence]') === null)
+    document.head.append(Object.assign(document.createElement('meta'), source))
+  const first = stills.steps.findIndex(({ labels }) => label === null || labels.includes(label))
+  await showStills(stills, first, hash, (index) => {
+    history.replaceState(history.state, '', stills.steps[index]?.link)
+    // The app may have read the address already.
+    dispatchEvent(new PopStateEvent('popstate'))
+  })
+}
+
+/** The same for a demo. Its history entry has the frame, where the app finds it (`use-talk.ts`). */
+export async function showDemo(stills: Stills, link: string): Promise<void> {
+  const { frame } = { ...history.state } as { frame?: { link: string; index: number } | null }
+  const first = frame?.link === link && frame.index in stills.steps ? frame.index : 0
+  await showStills(stills, first, link, (index) =>
+    history.replaceState({ ...history.state, frame: { link, index } }, ''),
+  )
+}
+
+/** The first script has added the stills' styles. */
+async function showStills(
+  stills: Stills,
+  first: number,
+  hash: string,
+  onTurn: (index: number) => void,
+): Promise<void> {
+  const styles = document.querySelector<HTMLLinkElement>('link#still-styles')
+  // The first script requests the app meanwhile, so that the network is busy during the drawing.
+  await new Promise(requestAnimationFrame)
+  const root = document.getElementById('root')
+  try {
+    const isWanted = location.hash === hash && first >= 0 && root !== null && !isDrawn(root)
+    if (isWanted && styles?.sheet?.cssRules.length)
+      await showUntilDrawn(root, stills, first, onTurn)
+  } finally {
+    styles?.remove()
+  }
+}
+
+async function showUntilDrawn(
+  root: HTMLElement,
+  stills: Stills,
+  first: number,
+  onTurn: (index: number) => void,
+): Promise<void> {
+  const frame = document.body.appendChild(document.createElement('div'))
+  frame.id = 'still'
+  frame.style.cssText = 'position: fixed; inset: 0; z-index: 10; background: var(--surface)'
+  const shown = new AbortController()
+  const { signal } = shown
+  try {
+    const pager = startPager(frame, stills, { first, onTurn, hasApp: () => isDrawn(root), signal })
+    const isSamePage = await untilDrawn(root, frame, signal)
+    if (isSamePage) pager.handOver(root)
+    // The app's messages find their places one frame after its labels.
+    if (!document.hidden)
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
+    frame.inert = true
+    await frame.animate({ opacity: 0 }, fadeMs).finished
+  } finally {
+    shown.abort()
+    frame.remove()
+  }
+}
+
+/** Resolves with true when the app draws the same page, and with false if the visitor has gone on before. */
+function untilDrawn(root: HTMLElement, frame: HTMLElement, signal: AbortSignal): Promise<boolean> {
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (!isDrawn(root)) return
+      // From now on, clicks and screen readers reach the app behind it.
+      frame.inert = true
+      frame.ariaHidden = 'true'
+      if (isComplete(root, frame)) resolve(true)
+    })
+    observer.observe(root, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+      attributeFilter: ['aria-busy'],
+    })
+    signal.addEventListener('abort', () => observer.disconnect())
+    for (const type of ['keydown', 'click'])
+      addEventListener(type, () => isDrawn(root) && resolve(false), { signal, capture: true })
+    // The pager's own event is not trusted.
+    addEventListener('popstate', ({ isTrusted }) => isTrusted && resolve(false), { signal })
+  })
+}
+
+const problem = '[role=alert]:not([data-empty=true])'
+
+/** Whether the app draws a step, or has something else to say. */
+function isDrawn(root: Element): boolean {
+  return root.querySelector(`[data-sentence]:not(:empty), ${problem}`) !== null
+}
+
+/** What the app has only after its first frame. It would vanish for a moment if the still went before. */
+const lateParts = [
+  'fieldset',
+  '[data-ready]',
+  '[data-timing]',
+  '[data-supposed]',
+  '[data-talk] [aria-busy=false]',
+]
+
+function isComplete(root: Element, frame: Element): boolean {
+  const has = (page: Element, part: string) => page.querySelector(part) !== null
+  const isSettled = has(root, `[data-sentence][aria-busy=false], ${problem}`)
+  return isSettled || lateParts.every((part) => has(root, part) || !has(frame, part))
+}
