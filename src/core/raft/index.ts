@@ -38,15 +38,19 @@ export type * from './messages'
 export type * from './node'
 export type * from './options'
 export {
+  changeOptions,
   defaultRaftOptions,
+  isFirstSwitch,
   optionList,
   paperOptions,
+  plainOptions,
   productionElections,
   raftOptions,
+  unchosenOptions,
 } from './options'
 export type { QuorumRules } from './quorum'
 export { commitRules, countVotes, electionRules, hasQuorum, majority, readRules } from './quorum'
-export { leaseEnd } from './reads'
+export { allowsLeases, leaseEnd } from './reads'
 export { newProgress } from './replication'
 export type * from './rules'
 export { allRules, obeysAll } from './rules'

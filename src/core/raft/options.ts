@@ -103,7 +103,13 @@ type LaterName = {
 /** A value for each of `raftOptions`. */
 export type RaftOptions = {
   readonly [Name in keyof Omit<Options, LaterName>]: Options[Name]['usual']
-} & { readonly [Name in keyof Pick<Options, LaterName>]?: Options[Name]['usual'] }
+} & { readonly [Name in keyof Pick<Options, LaterName>]?: Options[Name]['usual'] } & {
+  /**
+   * Whether these are still `unchosenOptions`. Any change of the options ends that. It is no option, and no server reads it.
+   * It stands among them because it must follow them into forks, reloads and the past.
+   */
+  readonly isUnchosen?: boolean
+}
 
 /** Every option by name, in order. */
 export const optionList = Object.entries(raftOptions) as readonly (readonly [
@@ -121,9 +127,31 @@ export const defaultRaftOptions = Object.fromEntries(
  */
 export const productionElections = { preVote: true, checkQuorum: true } as const
 
-/** The options of a newcomer's first cluster. */
+/** The default options without `productionElections`. */
 export const paperOptions: RaftOptions = {
   ...defaultRaftOptions,
   preVote: false,
   checkQuorum: false,
+}
+
+/** The options of a new visitor's cluster. Scripts rely on its stickiness, so only a person's first act switches that off. */
+export const unchosenOptions: RaftOptions = { ...paperOptions, isUnchosen: true }
+
+/** The options after a request to change some of them. */
+export function changeOptions(options: RaftOptions, changed: Partial<RaftOptions>): RaftOptions {
+  return { ...options, ...changed, ...(options.isUnchosen && { isUnchosen: false }) }
+}
+
+/** Only the options themselves, as scripts see and set them. */
+export function plainOptions<Some extends Partial<RaftOptions>>(
+  options: Some,
+): Omit<Some, 'isUnchosen'> {
+  const { isUnchosen: _, ...plain } = options
+  return plain
+}
+
+/** Whether a change does no more than the switch before a person's first act. */
+export function isFirstSwitch(before: RaftOptions, after: RaftOptions): boolean {
+  if (before.isUnchosen !== true || after.isUnchosen === true) return false
+  return optionList.every(([name]) => name === 'sticky' || before[name] === after[name])
 }

@@ -2,6 +2,7 @@ import { logIndex, micros, type LogIndex, type ServerId, type Micros } from './i
 import { termAt } from './log'
 import type { ReadIndex, ReadIndexResponse } from './messages'
 import type { PendingRead, Round, Leader, RaftNode } from './node'
+import type { RaftOptions } from './options'
 import { committedIndex, readRules } from './quorum'
 import { currentConfiguration, type DraftLeader, type Transition } from './transition'
 
@@ -151,8 +152,13 @@ export function leaseEnd(
   { options }: Pick<RaftNode, 'options'>,
   { leaseStart }: Pick<Leader, 'leaseStart'>,
 ): Micros | null {
-  if (options.safeLeases === true && !options.sticky) return null
+  if (!allowsLeases(options)) return null
   return leaseStart === null ? null : micros(leaseStart + options.electionTimeoutMin)
+}
+
+/** A safe lease rests on sticky voters. */
+export function allowsLeases({ safeLeases = false, sticky }: RaftOptions): boolean {
+  return sticky || !safeLeases
 }
 
 /**

@@ -47,10 +47,11 @@ export function optionSchema(option: RaftOption, holder: 'request' | 'run') {
 
 /** The options of a run. Older runs don't have those that were added later. */
 export const options = v.object(
-  Object.fromEntries(
-    optionList.map(([name, option]) => {
+  Object.fromEntries([
+    ...optionList.map(([name, option]) => {
       const schema = optionSchema(option, 'run')
-      return [name, 'isLater' in option ? v.exactOptional(schema) : schema]
+      return [name, 'isLater' in option ? v.exactOptional(schema) : schema] as const
     }),
-  ),
+    ['isUnchosen', v.exactOptional(flag)] as const,
+  ]),
 )

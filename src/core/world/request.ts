@@ -1,5 +1,5 @@
 import { isOperationType, type Operation } from '../kv/operation'
-import type { RaftOptions, ReadMode, Rules, ServerId, Timer } from '../raft/index'
+import type { OptionName, RaftOptions, ReadMode, Rules, ServerId, Timer } from '../raft/index'
 import type { DiskFault } from '../server/disk-fault'
 import type { LinkRule } from '../server/links'
 import type { MessageId, Peer } from '../server/messages'
@@ -112,7 +112,7 @@ export type Request =
   | { readonly type: 'play' }
   /** Sets the speed of world time, from 0.01 to 1; 1 is real time. */
   | { readonly type: 'setSpeed'; readonly speed: number }
-  | { readonly type: 'setOptions'; readonly options: Partial<RaftOptions> }
+  | { readonly type: 'setOptions'; readonly options: Partial<Pick<RaftOptions, OptionName>> }
   | { readonly type: 'setRule'; readonly rule: keyof Rules; readonly isOn: boolean }
   /** Deletes everything and starts over with this many servers, 1 to 9. */
   | { readonly type: 'newCluster'; readonly servers: number }

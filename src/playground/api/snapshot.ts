@@ -1,5 +1,5 @@
 import { entries } from '../../core/lib/persistent-map'
-import type { RaftOptions, Rules } from '../../core/raft/index'
+import { plainOptions, type RaftOptions, type Rules } from '../../core/raft/index'
 import type { ClusterState } from '../store/cluster-store'
 import type { InFlight, World } from '../../core/world/world'
 import { serverState, type ServerState } from './server-state'
@@ -51,7 +51,7 @@ export function snapshotOf(
     servers: Object.values(world.servers).map(serverState),
     committed: world.committed.index,
     links: world.links,
-    options: world.options,
+    options: plainOptions(world.options),
     rules: world.rules,
     messages: Array.from(entries(world.inFlight), ([, flying]) => flying).filter(
       ({ isStray }) => !isStray,

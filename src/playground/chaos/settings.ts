@@ -7,6 +7,7 @@ import { unknownName } from '../../core/lib/near-word'
 import {
   allRules,
   defaultRaftOptions,
+  plainOptions,
   votersOf,
   type RaftOptions,
   type Rules,
@@ -40,7 +41,7 @@ export function chaosSettings(world: World, given: ChaosOptions = {}): ChaosSett
   const { options, rules } = world
   return {
     ...parseNumbers(seed, faults, votersOf(scriptConfigurationIn(world)).length),
-    options,
+    options: plainOptions(options),
     rules,
   }
 }

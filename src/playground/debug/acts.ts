@@ -10,15 +10,15 @@ const aboutTime: ReadonlySet<Request['type']> = new Set(['play', 'pause', 'setSp
 export function withActs(
   cluster: Acting & Pick<Debugger, 'state' | 'settled'>,
 ): Acting & Pick<Debugger, 'subscribeToActs'> {
-  const listeners = new Set<() => void>()
+  const listeners = new Set<(request: Request | null) => void>()
 
-  function tell(audience: Audience = 'screen'): void {
-    if (audience === 'screen') for (const listener of listeners) listener()
+  function tell(audience: Audience = 'screen', request: Request | null = null): void {
+    if (audience === 'screen') for (const listener of listeners) listener(request)
   }
 
   /** A request in the past may have been refused, or may have led to a branch that has it already. */
-  function tellIfPresent(audience: Audience | undefined): void {
-    if (!isInPast(cluster.state())) tell(audience)
+  function tellIfPresent(audience: Audience | undefined, request: Request): void {
+    if (!isInPast(cluster.state())) tell(audience, request)
   }
 
   return {
@@ -27,13 +27,13 @@ export function withActs(
       return () => listeners.delete(listener)
     },
     request(request, audience) {
-      const answer = cluster.request(request)
+      const answer = cluster.request(request, audience)
       // A script's request may be of any type, or none.
       if (audience === 'script' || aboutTime.has(request?.type)) return answer
       // A command may get its answer only much later.
       const taken = request && isSubmitted(request) ? cluster.settled() : answer
       // The caller gets the error.
-      taken.then(() => tellIfPresent(audience)).catch(() => undefined)
+      taken.then(() => tellIfPresent(audience, request)).catch(() => undefined)
       return answer
     },
     fork: (audience) => cluster.fork().then(() => tell(audience)),

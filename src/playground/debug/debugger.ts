@@ -221,8 +221,8 @@ export type Audience = 'screen' | 'script'
  */
 export interface Debugger extends Cluster {
   request(request: Request, audience?: Audience): Promise<RequestResult>
-  /** Calls the listener after the user has changed the live branch, or has begun it. Returns a function that unsubscribes. */
-  subscribeToActs(listener: () => void): () => void
+  /** Calls the listener after the user has changed the live branch, or has begun it. It gets the request, if that was one. Returns a function that unsubscribes. */
+  subscribeToActs(listener: (request: Request | null) => void): () => void
   /** Carries out a request in the live branch, whatever is shown. It is for programs that run by themselves. */
   requestLive: Cluster['request']
   state(): DebugState

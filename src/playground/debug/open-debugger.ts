@@ -11,8 +11,9 @@ import { givenName, nextName } from './branches/branch-names'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from '../../runtime/recording/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type { BranchLabel, Debugger, Moment, OpenedBranches } from './debugger'
+import type { Audience, BranchLabel, Debugger, Moment, OpenedBranches } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
+import { makeSwitch, needsSwitch } from './moves/first-switch'
 import { createMoves, type Moves } from './moves/moves'
 import type { SharedRun } from '../../runtime/recording/shared-run'
 
@@ -37,6 +38,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     suspended: new Set(),
     lessonActs: 0,
     didOwnPlay: false,
+    switching: null,
   }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
   const { ensurePaused: _, requestInPast: __, ...publicMoves } = moves
@@ -45,11 +47,11 @@ export function openDebugger(cluster: Cluster): Debugger {
     ...publicMoves,
     ...withActs({
       ...moves,
-      request: (asked) => carryOut(parts, asked, 'shown'),
+      request: (asked, audience = 'screen') => carryOut(parts, asked, 'shown', audience),
       state: context.state,
     }),
     ...branchEditing(context),
-    requestLive: (asked) => carryOut(parts, asked, 'live'),
+    requestLive: (asked) => carryOut(parts, asked, 'live', 'script'),
     diskChanges: (id) => tree.branch(id).diskChanges,
     state: context.state,
     watch: context.watch,
@@ -161,6 +163,8 @@ interface Parts {
   lessonActs: number
   /** Whether the own cluster's time ran when another branch took its place. */
   didOwnPlay: boolean
+  /** Pending while the switch before a person's first act is under way in the present. */
+  switching: Promise<void> | null
   requestedSpeed?: number
 }
 
@@ -275,7 +279,12 @@ function subscribe(
 /** Where a request is carried out: at the moment that is shown, or in the present of the live branch. */
 type Target = 'shown' | 'live'
 
-async function carryOut(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
+async function carryOut(
+  parts: Parts,
+  asked: Request,
+  target: Target,
+  audience: Audience,
+): Promise<RequestResult> {
   const { context, moves } = parts
   notePause(context, asked)
   if (asked?.type === 'setSpeed') {
@@ -292,8 +301,21 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   if (type === 'pause') context.change({ isPausedByMove: false })
   if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
-    return context.cluster.request(asked)
-  return moves.requestInPast(asked)
+    return carryOutInPresent(parts, asked, audience)
+  return moves.requestInPast(asked, audience)
+}
+
+async function carryOutInPresent(
+  parts: Parts,
+  asked: Request,
+  audience: Audience,
+): Promise<RequestResult> {
+  const { cluster, tree, live } = parts.context
+  if (needsSwitch(asked, tree.last(live), audience))
+    parts.switching ??= makeSwitch(cluster).finally(() => (parts.switching = null))
+  // Later requests wait too, so that all keep their order.
+  if (parts.switching !== null) await parts.switching
+  return cluster.request(asked)
 }
 
 function notePause(context: Parts['context'], asked: Request): void {

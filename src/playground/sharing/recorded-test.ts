@@ -1,7 +1,7 @@
 import { RequestError } from '../../core/lib/request-error'
 import { entries, get } from '../../core/lib/persistent-map'
 import { definitionOf, isOperationType, type Operation } from '../../core/kv/operation'
-import { defaultRaftOptions, productionElections } from '../../core/raft/index'
+import { defaultRaftOptions, plainOptions, productionElections } from '../../core/raft/index'
 import { requestReader } from '../../runtime/scenario/from-run/requests-in'
 import { worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
@@ -105,7 +105,7 @@ function beginsEmpty({ header, records }: SharedRun): boolean {
 
 /** How the run's cluster differs from the kit's. Pre-vote and check quorum stay on, so that leaders are stable. */
 function setupLines({ servers, options, rules }: RunHeader): readonly string[] {
-  const changed = Object.entries({ ...options, ...productionElections }).filter(
+  const changed = Object.entries({ ...plainOptions(options), ...productionElections }).filter(
     ([name, value]) => value !== Reflect.get(defaultRaftOptions, name),
   )
   return [

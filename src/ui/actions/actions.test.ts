@@ -238,14 +238,6 @@ describe('actions on a next event', () => {
     expect(nextEventOffers(event, world).map(outcomeOf)).toEqual(expected)
   })
 
-  it('an election timer first switches leader stickiness off', () => {
-    const sticky = { ...world, options: { ...world.options, sticky: true, preVote: false } }
-    expect(nextEventOffers(timer, sticky)[0]?.requests).toMatchObject([
-      { type: 'setOptions', options: { sticky: false } },
-      { type: 'timeout', server: 'S5' },
-    ])
-  })
-
   it('a message has the actions of its panel', () => {
     const offers = nextEventOffers(eventOf('message', 'S2'), world)
     expect(offers.map(({ label, whyNot }) => whyNot ?? label)).toEqual([

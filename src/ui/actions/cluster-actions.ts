@@ -117,7 +117,9 @@ export const clusterActions = {
     requests: ({ world }) => [
       {
         type: 'setOptions',
-        options: isProduction(world) ? { preVote: false, checkQuorum: false } : productionElections,
+        options: isProduction(world)
+          ? { preVote: false, checkQuorum: false, sticky: false }
+          : { ...productionElections, sticky: true },
       },
     ],
   },

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
 
 import { patiently } from '../../core/lib/testing/patiently'
-import { paperOptions, serverId } from '../../core/raft/index'
+import { serverId, unchosenOptions } from '../../core/raft/index'
 import { leaderOf, serversOf } from '../../core/world/queries'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import { defaultSettings } from '../../runtime/cluster/reload/settings'
@@ -16,13 +16,13 @@ afterEach(() => close())
 
 /** A running cluster of workers in which a write is committed. */
 async function openLive(servers: number) {
-  const settings = { ...defaultSettings, servers, options: paperOptions }
+  const settings = { ...defaultSettings, servers, options: unchosenOptions }
   const page = { ...openStores(openRealCluster({ settings }), {}), open: () => {} }
   const { cluster, clusterStore } = page
   close = () => cluster.close()
   const steps: RecordedStep[] = []
   cluster.subscribe((event) => void (event.type === 'records' && steps.push(...event.steps)))
-  await submit(cluster, put)
+  await submit({ ...cluster, request: cluster.requestLive }, put)
   const world = () => clusterStore.getState().world ?? expect.fail('no world')
   await patiently(() => expect(leaderOf(world())).not.toBeNull())
   return { ...page, world, steps }
@@ -41,6 +41,22 @@ it.each([3, 4, 5])('the votes of %i running servers split, and then one wins', a
     .filter((type) => type === 'becameCandidate' || type === 'becameLeader')
   expect(roles).toEqual(['becameCandidate', 'becameCandidate'])
 })
+
+it.each(['play', 'pause'] as const)(
+  'after %s, no first act overtakes the end of stickiness',
+  async (type) => {
+    const { cluster, world, steps } = await openLive(3)
+    await cluster.request({ type })
+    await Promise.all([
+      cluster.request({ type: 'crash', server: serverId('S3'), fault: null }),
+      cluster.request({ type: 'setOptions', options: { noop: false } }),
+    ])
+    await cluster.caughtUp()
+    const crash = steps.find(({ record }) => record.type === 'crash')
+    expect(crash?.applied.world.options.sticky).toBe(false)
+    expect(world().options).toMatchObject({ sticky: false, noop: false })
+  },
+)
 
 it('drops one message while time runs, and no more after another change of links', async () => {
   const { cluster, world, steps } = await openLive(3)

@@ -22,7 +22,12 @@ import { serverActions } from './server-actions'
 /** A paused cluster with a leader, in which x=1 is committed. */
 async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {}, hasWrite = true) {
   const servers = Array.from({ length: size }, (_, i) => serverId(`S${i + 1}`))
-  const header = { ...plainHeader, servers, seed, options: { ...paperOptions, ...options } }
+  const header = {
+    ...plainHeader,
+    servers,
+    seed,
+    options: { ...paperOptions, sticky: false, ...options },
+  }
   const told = toldCluster(header)
   const { cluster, world } = told
   const page = { ...openStores(cluster, {}), open: () => {} }
@@ -79,55 +84,21 @@ async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {},
   }
 }
 
-describe('Time out', () => {
-  it('lets the follower win, and a step says why', async () => {
-    const { act, run, world, follower, story } = await openClass()
-    await act('timeOut', follower)
-    await run()
-    expect(leaderOf(world())).toBe(follower)
-    expect(story()).toMatchInlineSnapshot(`
-      "S4 times out, asks for votes and wins term 1 with 3 of 5 votes.
-      S4 stores x=1 on all 5 servers. A majority is enough, so it is committed.
-      The option “Leader stickiness” is now off. As in Figure 2, servers vote even while they hear from a leader.
-      S1 times out, asks for votes and wins term 2 with 3 of 5 votes. S4 has stepped down."
-    `)
-  })
-
-  it('takes the leases away, also those that were not safe', async () => {
-    const { act, world, follower, story } = await openClass(5, 1, {
-      reads: 'lease',
-      safeLeases: false,
-    })
-    await act('timeOut', follower)
-    expect(world().options).toMatchObject({ sticky: false, safeLeases: true })
-    expect(story()).toMatchInlineSnapshot(`
-      "S4 times out, asks for votes and wins term 1 with 3 of 5 votes.
-      S4 stores x=1 on all 5 servers. A majority is enough, so it is committed.
-      The option “Leader stickiness” is now off and the option “Safe leases” is now on. As in Figure 2, servers vote even while they hear from a leader. Reads no longer use a lease.
-      S1 times out and asks for votes in term 2."
-    `)
-  })
-
-  it('leaves the options alone for a heartbeat, and with pre-vote', async () => {
-    const plain = await openClass()
-    expect(plain.offer('timeOut', plain.leader).requests).toHaveLength(1)
-    const { offer, follower } = await openClass(5, 1, { preVote: true })
-    expect(offer('timeOut', follower).requests).toHaveLength(1)
-  })
-})
-
 describe('Split the vote', () => {
   const cases = [3, 4, 5, 7].flatMap((size) => [0, 25, 40].map((ms) => ({ size, ms })))
   it.each(cases)('splits $size servers, $ms ms into a write', async ({ size, ms }) => {
-    const { put, perform, split, run, world, story } = await openClass(size, size + ms, {
-      preVote: ms === 40,
-    })
+    const { put, perform, split, run, world, story } = await openClass(size, size + ms)
     await put('y')
     await run(ms)
     await perform(split())
     await run(2000)
     expect(story()).toContain('The votes split in term')
     expect(leaderOf(world())).not.toBeNull()
+  })
+
+  it('is not offered with pre-vote, which would refuse both candidates', async () => {
+    const { split } = await openClass(5, 1, { preVote: true })
+    expect(split().whyNot).toBe('Switch pre-vote off first.')
   })
 
   it('takes three candidates while five run and none leads', async () => {
@@ -138,8 +109,8 @@ describe('Split the vote', () => {
     expect(story()).toMatch(/The votes split in term \d: S\d has \d, S\d has \d and S\d has \d/)
   })
 
-  it.each([false, true])('begins at its first substep in detail, sticky: %s', async (sticky) => {
-    const { cluster, viewStore, perform, split } = await openClass(4, 1, { sticky })
+  it('begins at its first substep in detail', async () => {
+    const { cluster, viewStore, perform, split } = await openClass(4)
     viewStore.setState({ grain: 'substep' })
     await perform(split())
     const { steps, current } = shownStoryOf(cluster.state(), true)

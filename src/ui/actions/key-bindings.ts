@@ -50,10 +50,10 @@ function numberedServer({ world }: KeyState, pressed: string): ServerSubject | s
   return world === null || slot === undefined ? `There is no server ${pressed}.` : { world, slot }
 }
 
-function selectedServer({ world, selection, isInLesson }: KeyState): ServerSubject | string {
+function selectedServer({ world, selection }: KeyState): ServerSubject | string {
   const slot = selection?.type === 'server' ? world?.servers[selection.server] : undefined
   if (world === null || slot === undefined) return 'Select a server first.'
-  return { world, slot, isInLesson }
+  return { world, slot }
 }
 
 function selectedLink({ world, selection }: KeyState): LinkSubject | string {

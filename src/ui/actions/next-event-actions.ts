@@ -27,13 +27,8 @@ export function nextEventOffers(event: NextEvent, world: World): readonly Offer[
       return flying === null
         ? []
         : offersOf(messageActions, { world, id: flying.id, isPaused: true })
-    case 'timer': {
-      const isElection = slot !== undefined && event.timer === 'election' && event.blocked === null
-      // The server's own button lets the election go as in Figure 2.
-      return [
-        isElection ? offerOf(serverActions.timeOut, { world, slot }) : offerOf(timeOut, event),
-      ]
-    }
+    case 'timer':
+      return [offerOf(timeOut, event)]
     case 'write':
       return [offerOf(completeWrite, event), offerOf(dropWrite, event)]
     case 'client':

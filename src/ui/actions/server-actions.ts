@@ -21,8 +21,6 @@ import { popOut, whyNoPopOut } from './pop-out'
 export interface ServerSubject {
   readonly world: World
   readonly slot: ServerSlot
-  /** The options of a lesson or a puzzle are part of its task, so no action changes them. */
-  readonly isInLesson?: boolean
 }
 
 /** What the user can do to one server. */
@@ -49,17 +47,10 @@ export const serverActions = {
     label: ({ slot }) => (isLeader(slot) ? 'Heartbeat' : 'Time out'),
     searchLabel: ({ slot }) =>
       isLeader(slot) ? `Send ${slot.id}’s heartbeats` : `Time out ${slot.id}`,
-    hint: (subject) => {
-      const fires = `Fires the ${timerOf(subject.slot)} timer now`
-      if (beforeTimeout(subject).length === 0) return fires
-      return `${fires}, and switches leader stickiness off, as in Figure 2`
-    },
+    hint: ({ slot }) => `Fires the ${timerOf(slot)} timer now`,
     key: plainKey('T', 'time out the selected server now'),
     whyNot: whyNoOrders,
-    requests: (subject) => [
-      ...beforeTimeout(subject),
-      { type: 'timeout', server: subject.slot.id, timer: timerOf(subject.slot) },
-    ],
+    requests: ({ slot }) => [{ type: 'timeout', server: slot.id, timer: timerOf(slot) }],
   },
   put: {
     label: 'Put here',
@@ -189,20 +180,6 @@ function readAction(label: string, mode: ReadMode | null, note: string): Action<
 /** A selected server puts its marks on the logs, where they would distract from the command. */
 function clearSelection({ viewStore }: Stores): void {
   select(viewStore, null)
-}
-
-/** A user who has switched pre-vote on wants to see it refuse a needless election. */
-function beforeTimeout({ world, slot, isInLesson = false }: ServerSubject): readonly Request[] {
-  return isInLesson || isLeader(slot) || world.options.preVote ? [] : electAsInFigure2(world)
-}
-
-/**
- * The requests after which servers vote as in Figure 2, even while they hear from a leader. That would make leases
- * unsafe, so `safeLeases` takes them away.
- */
-export function electAsInFigure2({ options }: World): readonly Request[] {
-  if (!options.sticky && !options.preVote) return []
-  return [{ type: 'setOptions', options: { sticky: false, preVote: false, safeLeases: true } }]
 }
 
 /** Whether the server has no thread. One that is still starting has a thread, which can crash. */

@@ -10,7 +10,7 @@ import type { Stores } from '../parts/stores'
 import { healAll } from './active-faults'
 import { busyStoreOf } from './playback/use-move'
 import { shownStoryOf } from './playback/use-story'
-import { electAsInFigure2, isLeader } from './server-actions'
+import { isLeader } from './server-actions'
 
 /**
  * Makes followers campaign in the same term, and gives each of them too few votes. Time is paused meanwhile, because
@@ -35,9 +35,7 @@ export async function splitVote(page: Stores): Promise<void> {
   if (isRunning || grain === 'event') return
   if (grain === 'step') return cluster.move('nextStep')
   // In detail, Next goes through the election from the first change in the picture.
-  const first = shownStoryOf(cluster.state(), true).steps.find(
-    ({ event, kind }) => event > world.count && kind !== 'options',
-  )
+  const first = shownStoryOf(cluster.state(), true).steps.find(({ event }) => event > world.count)
   if (first !== undefined) await cluster.pauseAt(first.event)
 }
 
@@ -46,7 +44,6 @@ async function campaignTogether({ cluster }: Stores, world: () => World): Promis
   if (typeof split === 'string') throw new RequestError(split)
   const { crashed, candidates, voters } = split
   if (crashed !== null) busyStoreOf(cluster).setState(`Crashing ${crashed} to split the vote…`)
-  for (const request of electAsInFigure2(world())) await cluster.request(request)
   if (crashed !== null) await cluster.request({ type: 'crash', server: crashed, fault: null })
   for (const server of candidates)
     await cluster.request({ type: 'timeout', server, timer: 'election' })
@@ -77,6 +74,7 @@ interface Split {
 function planSplit(world: World): Split | string {
   const configuration = configurationIn(world)
   if (isJoint(configuration)) return 'Joint consensus must end first.'
+  if (world.options.preVote) return 'Switch pre-vote off first.'
   if (healAll(world).length > 0) return 'Heal all links first.'
   if (world.disk === 'hand') return 'Release the disk writes first.'
   const running = Object.values(world.servers).filter(

@@ -3,7 +3,7 @@ import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { canResume } from '../../playground/debug/debugger'
 import { firstPerMille } from '../../runtime/cluster/speeds'
-import { hasOwnRun, linkOf, modeOf, sourceOf, whatIfIn } from '../../route'
+import { hasOwnRun, linkOf, sourceOf, whatIfIn } from '../../route'
 import type { Stores } from '../parts/stores'
 import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
@@ -23,7 +23,6 @@ export interface TimeSubject extends Shown {
   /** Whether the debugger is running on, or searching. */
   readonly isBusy: boolean
   readonly branches: number
-  readonly isInLesson: boolean
   /** What the user has taken over in the “what if” that is shown, or null. */
   readonly takenOver: ReturnType<typeof sourceOf> | null
   /** Whether the sandbox shows another branch than the one in which the user last acted. */
@@ -45,7 +44,6 @@ export function keyStateOf(stores: Stores): KeyState {
   const debug = stores.debugStore.getState()
   const shown = shownOf(debug)
   const playback = playbacks.get(stores.clusterStore)?.getState()
-  const isInLesson = modeOf(view.route) === 'learn'
   const link = linkOf(view.route)
   return {
     ...shown,
@@ -54,7 +52,6 @@ export function keyStateOf(stores: Stores): KeyState {
     canGoLive: canGoLive(debug),
     isBusy: debug.work !== null,
     branches: listedBranches(debug).length,
-    isInLesson,
     takenOver: link !== null && whatIfIn(link) !== null ? sourceOf(link) : null,
     isBesideOwn: !hasOwnRun(view.route) && debug.shown !== debug.own,
     selection: view.selection,

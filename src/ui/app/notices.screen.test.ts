@@ -1,6 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
+import { unchosenOptions } from '../../core/raft/index'
 import { s1 } from '../../core/server/testing/servers'
 import { plainHeader } from '../../core/world/testing/header'
 import { addNotice } from '../../playground/store/cluster-store'
@@ -26,6 +27,23 @@ describe('notices', () => {
     await seesTexts('p', ['Second.', 'Third.'])
     await app.press('Dismiss: Third.')
     await seesTexts('p', ['First.', 'Second.'])
+  })
+
+  it('offer stickiness after a lease read without it, and after no other read', async () => {
+    const header = { ...plainHeader, options: unchosenOptions }
+    const app = await openApp('#/sandbox', { header, only: createElement(Notices) })
+    function read(mode: 'lease' | null): void {
+      app.cluster.request({ type: 'get', key: 'x', server: null, mode, as: null }).catch(() => {})
+    }
+    const offer = expect.stringMatching(/^A lease needs leader stickiness/u)
+    read('lease')
+    await seesTexts('p', [offer])
+    read(null)
+    await seesTexts('p', [])
+    read('lease')
+    await app.press('Switch it on')
+    await seesTexts('p', [])
+    expect(app.clusterStore.getState().world?.options.sticky).toBe(true)
   })
 
   it('about a server are left out while the past is shown', async () => {

@@ -8,6 +8,7 @@ import type { BranchTree } from '../branches/branch-tree'
 import type { Audience, EventMove, Moment } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { milestoneAfter, milestoneBefore } from '../../story/timeline/milestones'
+import { firstSwitch, makeSwitch, needsSwitch } from './first-switch'
 import type { Travel } from './go-to'
 import { stoppingPlaceAfter, stoppingPlaceBefore } from './stopping-places'
 
@@ -29,17 +30,19 @@ export async function actInPast(
   context: DebuggerContext,
   travel: Travel,
   asked: Request,
+  audience: Audience,
 ): Promise<Done> {
   const { cluster } = context
   await goToStarted(context, travel)
   const request = validRequest(asked, context.shownWorld())
   const { moment } = context.state()
-  if (moment === null) return done(cluster, request)
-  const already = await branchesWithRequest(context.tree, moment, request)
+  const switches = needsSwitch(request, context.shownWorld(), audience)
+  if (moment === null) return done(cluster, request, switches)
+  const already = await branchesWithRequest(context.tree, moment, request, switches)
   if (already === null) {
     // Stay at this moment even if the user looks elsewhere in the meantime.
     await cluster.load(moment.world)
-    return done(cluster, request)
+    return done(cluster, request, switches)
   }
   await travel.goTo(already.event, already.branch)
   context.change({ actedTo: already })
@@ -47,7 +50,8 @@ export async function actInPast(
 }
 
 /** A client command may get its answer only when the user lets time go on. */
-async function done(cluster: Cluster, asked: Request): Promise<Done> {
+async function done(cluster: Cluster, asked: Request, switches: boolean): Promise<Done> {
+  if (switches) await makeSwitch(cluster)
   const answer = cluster.request(asked)
   if (!isSubmitted(asked)) await answer
   return { answer }
@@ -57,9 +61,16 @@ async function done(cluster: Cluster, asked: Request): Promise<Done> {
  * The existing branches that continue from this moment with the same request, and their position
  * after it. Rejects if the request would be refused.
  */
-async function branchesWithRequest(tree: BranchTree, moment: Moment, asked: Request) {
+async function branchesWithRequest(
+  tree: BranchTree,
+  moment: Moment,
+  asked: Request,
+  switches: boolean,
+) {
   const { foresee, lengthOfSame } = await import('./foresee')
-  const foreseen = await foresee(moment.world, asked).catch(ifRefused)
+  const foreseen = await foresee(moment.world, asked, switches ? [firstSwitch] : []).catch(
+    ifRefused,
+  )
   if (foreseen === null || foreseen.length === 0) return null
   const { event } = moment
   const others = tree
@@ -169,7 +180,7 @@ export async function move(
 /** Makes the next event happen. Messages that reach a crashed server before it are lost on the way. */
 async function step(context: DebuggerContext, travel: Travel): Promise<void> {
   const before = context.shownWorld().count
-  await actInPast(context, travel, { type: 'step' })
+  await actInPast(context, travel, { type: 'step' }, 'screen')
   const world = context.shownWorld()
   const steps = await context.tree.events(context.state().shown, before + 1, world.count)
   const isLost = steps.some(({ record }) => record.type === 'discard' && record.reason === 'down')

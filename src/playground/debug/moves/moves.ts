@@ -1,4 +1,5 @@
-import type { Cluster } from '../../../runtime/cluster/cluster'
+import type { Request } from '../../../core/world/request'
+import type { RequestResult } from '../../../runtime/cluster/cluster'
 import { createTaskQueue, loadOnce } from '../../../runtime/cluster/task-queue'
 import type { ClusterRuns } from '../branches/cluster-runs'
 import type { AnyMove, Audience, Debugger } from '../debugger'
@@ -30,7 +31,7 @@ export interface Moves
   /**
    * Carries out a request in an existing branch that began with the same one, or in a new branch.
    */
-  requestInPast: Cluster['request']
+  requestInPast(request: Request, audience: Audience): Promise<RequestResult>
 }
 
 type MoveOptions = NextOptions & { readonly audience?: Audience | undefined }
@@ -94,10 +95,10 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
       run(async () =>
         (await import('./fork-without')).forkWithout(context, runs, travel, event, mistake),
       ),
-    async requestInPast(request) {
+    async requestInPast(request, audience) {
       const { answer } = await run(async () => {
         await rewindIfAtPause(context, runs, request)
-        return actInPast(context, travel, request)
+        return actInPast(context, travel, request, audience)
       })
       return answer
     },

@@ -1,5 +1,11 @@
 import { digest } from '../../../core/lib/digest'
-import { electionRules, lastIndex, obeysAll, type ServerId } from '../../../core/raft/index'
+import {
+  electionRules,
+  isFirstSwitch,
+  lastIndex,
+  obeysAll,
+  type ServerId,
+} from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { BootReport } from '../../../core/server/report'
@@ -117,7 +123,8 @@ export function afterOptions(observer: Observer): void {
   const [before, after] = [known.settings, { options: world.options, rules: world.rules }]
   if (digest(before) === digest(after)) return
   remember(observer, { settings: after, hasAllRules: known.hasAllRules && obeysAll(world.rules) })
-  noteAct(observer, { type: 'options', before, after })
+  if (!isFirstSwitch(before.options, after.options))
+    noteAct(observer, { type: 'options', before, after })
 }
 
 /** The user has made a disk slow, full or normal. */

@@ -1,11 +1,11 @@
 import { append, emptyList, slice } from '../../../core/lib/persistent-list'
-import type { ServerId } from '../../../core/raft/index'
+import { isFirstSwitch, type ServerId } from '../../../core/raft/index'
 import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { addBounded, lastOf, through } from './event-list'
 import { forecastAfter } from './forecast'
-import { plotFrom, plotWithJump, plotWithStep, type PlotVersions } from './plot-versions'
+import { lastPlot, plotFrom, plotWithJump, plotWithStep, type PlotVersions } from './plot-versions'
 import type { TimelineMark, Stretch, Violation } from './mark'
 import { endQuiet } from './quiet'
 import type { Timeline, EventTime, Thinned } from './timeline-data'
@@ -71,6 +71,10 @@ function withStep(before: Timeline, step: RecordedStep): Timeline {
     case 'links':
       timeline = addCuts(timeline, world, 'recorded')
       if (timeline.cuts !== before.cuts) return timeline
+      break
+    case 'options':
+      if (isFirstSwitch(lastPlot(before.plot).known.settings.options, record.options))
+        return timeline
       break
     default:
   }

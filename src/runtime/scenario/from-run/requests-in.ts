@@ -4,7 +4,13 @@ import type { ClientStepReport } from '../../../core/client/report'
 import { decodeCommand } from '../../../core/kv/command'
 import { digest } from '../../../core/lib/digest'
 import { get } from '../../../core/lib/persistent-map'
-import { micros, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
+import {
+  micros,
+  plainOptions,
+  type Micros,
+  type ServerId,
+  type Timer,
+} from '../../../core/raft/index'
 import { startsServer } from '../../cluster/ask'
 import { dropsNext, isServer, linkKey, endsOf, type LinkRules } from '../../../core/server/links'
 import type { ClientRead, ClientRequest, Peer } from '../../../core/server/messages'
@@ -145,7 +151,7 @@ function speedRequest({ perMille }: SpeedRecord, before: World): Request {
 
 /** The options and rules that changed. If none did, a request that sets the same again. */
 function optionRequests({ options, rules }: OptionsRecord, before: World): readonly Request[] {
-  const changed = changedFields(before.options, options)
+  const changed = plainOptions(changedFields(before.options, options))
   const names = Object.keys(rules) as (keyof typeof rules)[]
   const turned = names.filter((name) => rules[name] !== before.rules[name])
   const isSaidOfOptions = Object.keys(changed).length > 0 || turned.length === 0

@@ -21,7 +21,6 @@ export function sampleState(): ActionState {
     isLive: true,
     canGoLive: false,
     isBusy: false,
-    isInLesson: false,
     takenOver: null,
     isBesideOwn: false,
     isChaosRunning: false,

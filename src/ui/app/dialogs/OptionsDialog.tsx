@@ -54,7 +54,9 @@ function OptionList() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const options = useFrameStore(clusterStore, ({ world }) => world?.options ?? defaultRaftOptions)
-  const set = (changed: Partial<RaftOptions>) => send({ type: 'setOptions', options: changed })
+  // The user sees stickiness here, so it counts as chosen with any other option.
+  const set = (changed: Partial<RaftOptions>) =>
+    send({ type: 'setOptions', options: { sticky: options.sticky, ...changed } })
   return (
     <>
       <p className={styles.text}>
@@ -71,7 +73,7 @@ function OptionList() {
           </Section>
         ))}
       </div>
-      <button type="button" className="btn" onClick={() => set(paperOptions)}>
+      <button type="button" className="btn" onClick={() => set({ ...paperOptions, sticky: false })}>
         Reset to defaults
       </button>
     </>

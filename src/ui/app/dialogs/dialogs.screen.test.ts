@@ -132,7 +132,9 @@ describe('Options', () => {
       { maxEntries: 5 },
       paperOptions,
     ]
-    expect(requests).toEqual(changes.map((options) => ({ type: 'setOptions', options })))
+    expect(requests).toEqual(
+      changes.map((options) => ({ type: 'setOptions', options: { ...options, sticky: false } })),
+    )
   })
 
   it('says why a value is refused, and leads to the rules by an arrow key', async () => {

@@ -3,9 +3,7 @@ import { Fragment, createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
-import { navigate } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
-import { parseRoute } from '../../../route'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
 import { CommandBar } from '../../controls/command-bar/CommandBar'
@@ -73,22 +71,6 @@ describe('keys', () => {
       () => clusterStore.getState().world?.links.cuts.toSorted(),
       ['S1>S3', 'S2>S3', 'S3>S1', 'S3>S2'],
     )
-  })
-
-  it.each([
-    ['#/sandbox', ['setOptions', 'timeout']],
-    ['#/learn/no-refusal', ['timeout']],
-  ])('T switches stickiness off only outside lessons: %s', async (address, types) => {
-    const { keys, requests, viewStore, places, clusterStore } = await openKeys(
-      'cluster S1 S2 S3\nopt sticky=true',
-    )
-    const world = clusterStore.getState().world ?? expect.unreachable()
-    navigate(viewStore, parseRoute(address) ?? expect.unreachable())
-    // A lesson's cluster has no servers until its page loads them.
-    await places.page()?.cluster.load(world)
-    await drawn()
-    await keys('2t')
-    expect(requests.map(({ type }) => type)).toEqual(types)
   })
 
   it('a key that doesn’t apply says why, once, until the next key', async () => {

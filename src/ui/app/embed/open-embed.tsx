@@ -8,7 +8,7 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { speedFrom } from '../../../runtime/cluster/speeds'
 import { version } from '../../../core/lib/version'
-import { paperOptions } from '../../../core/raft/index'
+import { unchosenOptions } from '../../../core/raft/index'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { followAddress } from '../../../playground/store/address'
 import { isRouteLike, modeOf, parseRoute, type LinkPage } from '../../../route'
@@ -53,7 +53,7 @@ async function openOwn({ searchParams }: URL): Promise<Cluster> {
   if (origin === 'null') await keepThreadScripts()
   return openLiveCluster({
     cluster: `frame-${newRunName()}`,
-    settings: { ...defaultSettings, options: paperOptions },
+    settings: { ...defaultSettings, options: unchosenOptions },
     storage: 'memory',
     ...speedFrom(searchParams.get('speed')),
     build: version,

@@ -4,7 +4,7 @@ import { button, drawPage, type Size } from './laid-out-page'
 import { expect, onTestFinished, vi } from 'vitest'
 import { page, type Locator } from 'vitest/browser'
 
-import { paperOptions } from '../../../core/raft/index'
+import { unchosenOptions } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleHeader } from '../../../core/world/testing/sample-world'
 import { openScriptView } from '../../../playground/store/script-view'
@@ -35,7 +35,11 @@ export async function openSite(address: string, options: SiteOptions = {}): Prom
   onTestFinished(() => fullScreen.mockRestore())
   const cluster =
     options.cluster ??
-    openSimulatedCluster({ ...plainHeader, servers: sampleHeader.servers, options: paperOptions })
+    openSimulatedCluster({
+      ...plainHeader,
+      servers: sampleHeader.servers,
+      options: unchosenOptions,
+    })
   const { size = [1280, 720], openBeside } = options
   const { places } = await drawPage(address, size, cluster, undefined, openBeside)
   await expect.element(server('S1')).toBeVisible()

@@ -85,14 +85,6 @@ it('never skips the outcome of a command', () => {
   expect([read(), read()]).toEqual(['Step 3, 4 ago', 'Step 5, 2 ago'])
 })
 
-it('tells the option that a timeout by hand has switched before its election', async () => {
-  const { first, steps } = await linkedRun('timeout-by-hand')
-  const timeline = steps
-    .filter(({ event }) => event <= 250)
-    .reduce(extendTimeline, newTimeline(first))
-  expect(recentSteps(timeline).map(({ kind }) => kind)).toEqual(['options', 'election'])
-})
-
 it('tells the latest step in a pause, and after it', () => {
   const { show } = openReader()
   show(stepsAt(1, 2))

@@ -1,6 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
-import { isSameAct } from '../../../playground/story/plot/episodes'
 import { storyOf } from '../../../playground/story/story'
 import type { StoryStep } from '../../../playground/story/story-step'
 import { lastPlot } from '../../../playground/story/timeline/plot-versions'
@@ -19,13 +18,7 @@ interface UnreadStep {
 export function recentSteps(timeline: Timeline): readonly StoryStep[] {
   const { episodes, known } = lastPlot(timeline.plot)
   const lastAct = Math.max(known.lastAct, ...episodes.map(({ act }) => act ?? 0))
-  // An option that is switched just before counts as a part of the act, as with a timeout by hand.
-  const before = episodes.findLast(({ event }) => event < lastAct)
-  const hasSwitchedOption = before?.type === 'options' && isSameAct(before.event, lastAct)
-  const start = Math.max(
-    timeline.violations.at(-1)?.event ?? 0,
-    hasSwitchedOption ? before.event : lastAct,
-  )
+  const start = Math.max(timeline.violations.at(-1)?.event ?? 0, lastAct)
   return storyOf(timeline).filter(({ event }) => event >= start)
 }
 

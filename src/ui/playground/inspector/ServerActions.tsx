@@ -48,11 +48,7 @@ export function ServerActions({ subject, perform }: ServerActionsProps) {
   return (
     <div className={panel.actions}>
       {actions.map((action, place) => (
-        <ActionButton
-          key={place}
-          offer={offerOf(action, { ...subject, isInLesson })}
-          perform={perform}
-        />
+        <ActionButton key={place} offer={offerOf(action, subject)} perform={perform} />
       ))}
     </div>
   )

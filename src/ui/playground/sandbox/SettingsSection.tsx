@@ -38,7 +38,8 @@ export function SettingsSection() {
       </label>
       <p id="production" className={styles.say}>
         Adds to the paper’s Raft: a server asks whether it could win before it starts a new term
-        (pre-vote), and a leader that no longer reaches a majority steps down (check quorum).
+        (pre-vote), ignores candidates while it hears from a leader (stickiness), and steps down as
+        leader if it no longer reaches a majority (check quorum).
       </p>
       <Problem text={problem} />
       <div className={styles.row}>
