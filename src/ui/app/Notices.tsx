@@ -18,7 +18,7 @@ const shown = 2
 
 /** Messages for the user, shown above all panels until dismissed. */
 export function Notices() {
-  const { clusterStore, viewStore } = useStores()
+  const { clusterStore, viewStore, place } = useStores()
   const route = useFrameStore(viewStore, (state) => state.route)
   // A slide names what is broken at its own step, which may be earlier than the servers' present.
   const isLesson = modeOf(route) === 'learn'
@@ -50,7 +50,7 @@ export function Notices() {
       aria-label={newest.length > 0 ? 'Notices' : undefined}
     >
       {!isLesson && !showsOtherServers && <Alarm />}
-      {!isLesson && !showsOtherServers && <LeaseOffer />}
+      {!isLesson && !showsOtherServers && <LeaseOffer key={place?.visit} />}
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />
