@@ -94,6 +94,6 @@ function useToldStory({ parts }: PictureSpec, isWhatIf: boolean, isLesson: boole
   const { text } = useShownSentence()
   const isNew = (steps[current]?.event ?? 0) > (isLesson ? handedOverAt : base)
   if (isWhatIf && !isNew) return { step: unmarked, sentence: invitation }
-  // The story speaks of leaders and terms.
-  return { step, sentence: parts.has('terms') ? text : invitation }
+  // The story speaks of leaders, terms and majorities.
+  return parts.has('terms') ? { step, sentence: text } : { step: unmarked, sentence: invitation }
 }

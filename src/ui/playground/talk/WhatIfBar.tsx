@@ -1,6 +1,6 @@
 import { Fragment, useEffect, useRef } from 'react'
 
-import { isSubmitted, type Request } from '../../../core/world/request'
+import type { Request } from '../../../core/world/request'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { setPresenting } from '../../../playground/store/navigate'
@@ -109,6 +109,8 @@ async function act(cluster: Debugger, requests: readonly Request[]): Promise<voi
   // A command's answer may need time to pass.
   await Promise.race([Promise.all(answers), cluster.settled()])
   await cluster.caughtUp()
-  const needsTime = requests.some((request) => isSubmitted(request) || request.type === 'timeout')
+  const needsTime = requests.some(
+    ({ type }) => type === 'put' || type === 'get' || type === 'timeout',
+  )
   if (needsTime && !cluster.isPlaying()) await moveThroughRun(cluster, 'nextStep')
 }
