@@ -35,6 +35,8 @@ try {
   await page.goto(`${server.resolvedUrls?.local[0]}#/learn/figure-8/tempting-rule`)
   await page.emulateMedia({ reducedMotion: 'reduce' })
   save('.github/lesson.png', [await createCamera(page).filmUntil(/who could vote for S5/)])
+  await talk(page)
+  await why(page)
 } finally {
   await browser.close()
   await server.close()
@@ -61,7 +63,7 @@ async function chatPreview() {
   })
   await page.goto(`${server.resolvedUrls?.local[0]}#/demo/partition`)
   const sentence = page.getByTestId('sentence')
-  for (let left = 30; !/x=3/.test(await sentence.innerText()); left--) {
+  for (let left = 30; !/writes x=3/.test(await sentence.innerText()); left--) {
     if (left === 0) throw new Error('The partition demo never wrote x=3.')
     await page.keyboard.press('PageDown')
     await sleep(frameMs.taken)
@@ -69,6 +71,38 @@ async function chatPreview() {
   const shot = await createCamera(page).filmUntil(/x=3/)
   save('public/preview.png', [shot, '+dither', '-colors', '128'])
   await page.close()
+}
+
+/**
+ * The frame of the election demo in which a timer has run out.
+ *
+ * @param {Page} page
+ */
+async function talk(page) {
+  await page.goto(`${server.resolvedUrls?.local[0]}#/demo/election`)
+  for (const shown of [/Who will lead/, /has drawn the shortest/]) {
+    await page.getByTestId('sentence').getByText(shown).waitFor()
+    await page.keyboard.press('PageDown')
+  }
+  save('docs/guide/teaching.png', [await createCamera(page).filmUntil(/runs out first/)])
+}
+
+/**
+ * The causes of a step, in the run of the partition demo.
+ *
+ * @param {Page} page
+ */
+async function why(page) {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.goto(`${server.resolvedUrls?.local[0]}#/demo/partition?panel=story&by=step`)
+  await page.getByRole('button', { name: 'Stop presenting' }).click()
+  await page
+    .getByText(/replace x=2/)
+    .first()
+    .click()
+  await page.getByRole('button', { name: 'Why' }).last().click()
+  await page.mouse.move(0, 0)
+  save('docs/guide/debugging.png', [await createCamera(page).filmUntil(/replace x=2/)])
 }
 
 /**

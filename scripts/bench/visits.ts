@@ -9,23 +9,30 @@ const storedLink = readFileSync('src/playground/testing/partition-demo.link.txt'
 const runLink = storedLink.slice(storedLink.indexOf('#')).trim()
 const pastRun = ['[data-testid=playback][data-state=past]', 'button[data-server]']
 
-/** The user can act once the app has drawn all that `ready` selects. */
+const demo = ['[data-link-title]', '[data-testid=sentence]', 'button[data-server]']
+const lesson = ['[data-testid=lesson-text]:not(:empty)', 'button[data-server]']
+const shortLesson = '#/learn/in-15-minutes'
+
+interface VisitPlan {
+  readonly hash: string
+  /** The user can act once the app has drawn all that this selects. */
+  readonly ready: readonly string[]
+  /** Whether Back and Next are enough, which the stills' pager has before the app. */
+  readonly isTurning?: true
+  readonly budgetKb: number
+}
+
 const visits = {
+  'Next in a demo': { hash: '#/demo/figure-8', ready: demo, isTurning: true, budgetKb: 100 },
+  'Next in a lesson': { hash: '#/learn/figure-8', ready: lesson, isTurning: true, budgetKb: 100 },
+  'Next in the 15 minutes': { hash: shortLesson, ready: lesson, isTurning: true, budgetKb: 100 },
   'first page': { hash: '', ready: ['button[data-status=up]'], budgetKb: 430 },
-  demo: {
-    hash: '#/demo/election',
-    ready: ['[data-link-title]', '[data-testid=sentence]', 'button[data-server]'],
-    budgetKb: 510,
-  },
-  lesson: {
-    hash: '#/learn/figure-8/4',
-    ready: ['[data-testid=lesson-text]:not(:empty)', 'button[data-server]'],
-    budgetKb: 460,
-  },
+  demo: { hash: '#/demo/election', ready: demo, budgetKb: 510 },
+  lesson: { hash: '#/learn/figure-8/4', ready: lesson, budgetKb: 460 },
   // The small parts of the screen load while the servers start, and on a busy machine all of them arrive first.
   sandbox: { hash: '#/sandbox', ready: ['.react-flow [data-status=up]'], budgetKb: 650 },
   'shared run': { hash: runLink, ready: pastRun, budgetKb: 490 },
-}
+} satisfies Readonly<Record<string, VisitPlan>>
 type Visit = keyof typeof visits
 
 /** A classroom's line: 150 ms, and 1.6 Mbit/s in bytes a second. */
@@ -60,7 +67,7 @@ async function visit(
   const browser = await page.context().newCDPSession(page)
   await browser.send('Network.enable')
   await browser.send('Network.emulateNetworkConditions', line)
-  await page.addInitScript(watch, visits[name].ready)
+  await page.addInitScript<VisitPlan>(watch, visits[name])
   const responses: Response[] = []
   page.on('response', (response) => responses.push(response))
   await page.goto(`${site}${visits[name].hash}`, { waitUntil: 'commit' })
@@ -82,17 +89,18 @@ async function visit(
 }
 
 /**
- * Runs in the page: sets `window.readyMs` in the first frame that has all these elements, outside the prerendered
- * pictures. `window.priorFrameMs` is the time of the frame before.
+ * Runs in the page: sets `window.readyMs` in the first frame in which the user can act.
+ * `window.priorFrameMs` is the time of the frame before.
  */
-function watch(ready: readonly string[]): void {
+function watch({ ready, isTurning }: VisitPlan): void {
   // A service worker's downloads would bypass the slow line.
   Reflect.deleteProperty(Navigator.prototype, 'serviceWorker')
   const isDrawn = (part: string) => document.querySelector(`#root > :not(#first-frame) ${part}`)
   function look(priorFrameMs: number): void {
     const now = performance.now()
     const end = (readyMs: number) => Object.assign(window, { priorFrameMs, readyMs })
-    if (ready.every(isDrawn)) end(now)
+    const canTurn = isTurning === true && document.querySelector('#still [data-next]') !== null
+    if (canTurn || ready.every(isDrawn)) end(now)
     else if (document.body?.textContent.includes('This address opens nothing')) end(NaN)
     else requestAnimationFrame(() => look(now))
   }

@@ -1,16 +1,22 @@
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
+import { entriesOf } from '../../core/raft/index'
+import { worldHash } from '../../core/world/hash'
+import { logOf } from '../../core/world/queries'
 import { newWorld } from '../../core/world/new-world'
 import { replayFrom } from '../../core/world/replay'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
 import { openDebugger } from '../debug/open-debugger'
+import { recordScenario } from '../debug/rules/record-scenario'
 import { shownBranch } from '../store/debug-store'
+import { inDetail, storyOf } from '../story/story'
+import { extendTimeline, newTimeline } from '../story/timeline/timeline'
 import { gapsOfStory } from '../testing/completeness'
 import { checkStory } from '../testing/false-claims'
 import { demos, findDemo } from './demos'
-import { recordDemo } from './record-demo'
+import { recordDemo, textOfDemo, type Frame } from './record-demo'
 
 const sentencesOf = async (name: string) =>
   (await recordDemo(findDemo(name) ?? expect.unreachable())).substeps.map((each) => each.sentence)
@@ -27,8 +33,77 @@ it.each(demos)('the story of $name is complete and true', async (demo) => {
   )
 })
 
-it.each(demos)('the demo $name answers its question', async ({ name }) => {
+it.each(demos)('the whole run of $name is told in detail', async ({ name }) => {
   expect(await sentencesOf(name)).toMatchSnapshot()
+})
+
+describe.each(demos)('the talk $name', (demo) => {
+  it('goes from its question to an answer, in at most twelve frames of two lines', async () => {
+    const { frames, substeps } = await recordDemo(demo)
+    const sentences = frames.map(({ sentence }) => sentence)
+    expect(sentences.map((each) => each.endsWith('?'))).toEqual(frames.map((_, i) => i === 0))
+    expect(frames[0]?.world.count).toBeLessThan(substeps[0]?.event ?? 0)
+    expect(frames.length).toBeLessThanOrEqual(12)
+    expect(sentences.filter(({ length }) => length > 130)).toEqual([])
+  })
+
+  // Recording fails if an expectation doesn't hold.
+  it('holds each sentence against an expectation at its moment', () => {
+    const lines = textOfDemo(demo).split('\n')
+    const unchecked = lines.filter(
+      (line, i) => line.startsWith('say ') && !lines[i - 1]?.startsWith('expect '),
+    )
+    expect(unchecked).toEqual([])
+  })
+
+  it('has each frame at a moment of its own, which its opened run has too', async () => {
+    const { run, frames } = await recordDemo(demo)
+    const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+    const { branch, beside } = await cluster.open(run)
+    const places = frames.map(({ isOtherEnding, world }) => ({
+      branch: isOtherEnding ? (beside ?? '') : branch,
+      world,
+    }))
+    for (const place of places) {
+      const opened = await cluster.worldAt(place.world.count, place.branch)
+      expect(worldHash(opened)).toBe(worldHash(place.world))
+    }
+    expect(new Set(places.map((each) => `${each.branch} ${each.world.count}`)).size).toBe(
+      frames.length,
+    )
+    expect(cluster.state().branches.flatMap(({ divergence }) => divergence ?? [])).toEqual([])
+  })
+})
+
+it.each(['election', 'split-vote'])('in %s, every timer runs out by itself', async (name) => {
+  const demo = findDemo(name) ?? expect.unreachable()
+  const { frames, parts } = await recordDemo(demo)
+  expect(textOfDemo(demo)).not.toMatch(/^timeout /mu)
+  expect(parts).toContain('timers')
+  expect(frames.map(({ sentence }) => sentence).join()).toMatch(/random.*heartbeat/su)
+})
+
+it('Figure 8 has the paper’s five panels, with its terms', async () => {
+  const { frames } = await recordDemo(findDemo('figure-8') ?? expect.unreachable())
+  const logsOf = ({ world }: Frame) =>
+    Object.values(world.servers).map((slot) =>
+      entriesOf(logOf(slot))
+        .map(({ term }) => term)
+        .join(''),
+    )
+  const panels = Object.fromEntries(
+    frames.flatMap((frame) => {
+      const panel = /^\((\w)\)/u.exec(frame.sentence)?.[1]
+      return panel === undefined ? [] : [[panel, logsOf(frame).join(' ')]]
+    }),
+  )
+  expect(panels).toEqual({
+    a: '12 12 1 1 1',
+    b: '12 12 1 1 13',
+    c: '12 12 12 1 13',
+    d: '12 13 13 13 13',
+    e: '124 124 124 1 13',
+  })
 })
 
 it('a leader goes back for the follower whose refusal was told', async () => {
@@ -45,12 +120,18 @@ it('a leader goes back for the follower whose refusal was told', async () => {
 })
 
 it('answers without any vote do not suggest that some server has voted', async () => {
-  const refusals = (await sentencesOf('figure-8')).filter((each) => /S5.*S2 and S3.*S1/u.test(each))
-  expect(refusals).toMatchInlineSnapshot(`
-    [
-      "No other server has voted for S5 so far: S2 and S3 had already voted for S1.",
-    ]
-  `)
+  const { first, steps } = await recordScenario(`cluster S1 S2 S3 S4 S5
+crash S5
+timeout S1
+settle
+crash S1
+restart S5
+timeout S5
+settle`)
+  const substeps = inDetail(storyOf(steps.reduce(extendTimeline, newTimeline(first))))
+  expect(substeps.map(({ sentence }) => sentence)).toContain(
+    'No other server has voted for S5 so far: S2 and S3 had already voted for S1.',
+  )
 })
 
 it('a heal opens into the moments by which the logs are repaired', async () => {
@@ -91,9 +172,9 @@ it('a write that begins before an earlier step has ended is told from its beginn
 it.each(demos)(
   'after a takeover in $name, the followers do not time out together',
   async (demo) => {
-    const { substeps, worldAt } = await recordDemo(demo)
-    for (const { event } of substeps) {
-      const deadlines = Object.values(worldAt(event).servers).flatMap(({ server }) =>
+    const { frames } = await recordDemo(demo)
+    for (const { world } of frames) {
+      const deadlines = Object.values(world.servers).flatMap(({ server }) =>
         server?.raft.role.type === 'follower' ? [server.raft.role.electionDeadline] : [],
       )
       expect(new Set(deadlines).size).toBe(deadlines.length)

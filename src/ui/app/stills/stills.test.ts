@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 
-import { drawLesson } from './draw-stills'
+import { findDemo } from '../../../playground/demos/demos'
+import { drawDemo, drawLesson } from './draw-stills'
 import { createMarkup, type Markup } from './markup'
 
 const text = `cluster S1 S2 S3
@@ -27,6 +28,22 @@ it('a still has its own sentence and its open question, and nothing that answers
   expect(first).not.toContain('Both have voted.')
   expect(second).toContain('Both have voted.')
   expect(JSON.stringify(markup)).not.toMatch(/asked|data-right/u)
+})
+
+it('Next needs the app at a question and at the end, and each step has its address', async () => {
+  const { steps } = await drawLesson({ name: 'votes', text: `${text}\nsettle\nsay "S1 leads."` })
+  expect(steps.map(({ needsApp, link }) => [needsApp, link])).toEqual([
+    [true, '#/learn/votes'],
+    [false, '#/learn/votes/2'],
+    [true, '#/learn/votes/3'],
+  ])
+})
+
+it('a demo has a whole picture of each frame, for each kind of window', async () => {
+  const { markup, steps } = await drawDemo(findDemo('lost-message')!)
+  expect(steps.map(({ drawings }) => drawings.length)).toEqual([4, 4, 4, 4, 4, 4])
+  for (const { page } of steps[2]!.drawings)
+    expect(textAt(markup, page)).toMatch(/2 of 3.*message lost.*put x=2done.*S2 stores x=2/u)
 })
 
 it('markup keeps equal parts once, and leaves ids out', () => {

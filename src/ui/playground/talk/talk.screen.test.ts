@@ -1,0 +1,139 @@
+import { describe, expect, it } from 'vitest'
+
+import { controls, type OpenedApp } from '../../app/testing/open-app'
+import {
+  all,
+  arrivesAt,
+  attributesOf,
+  becomes,
+  one,
+  seesTexts,
+  textsOf,
+} from '../../app/testing/read-page'
+import { openSlides, says, stepRow } from '../../app/testing/slides'
+
+const invitation = /^Your turn/u
+const menuItems = () => attributesOf('[role=menuitem]', 'aria-label')
+
+/** Opens a demo, and goes to a frame by a clicker. Frames are counted from 0. */
+async function openAt(name: string, frame: number): Promise<OpenedApp> {
+  const app = await openSlides(`#/demo/${name}`)
+  await says(/\?$/u)
+  for (let i = 0; i < frame; i++) await app.user.keyboard('{PageDown}')
+  await becomes(() => textsOf('nav .vh')[0]?.split(' ')[0], `${frame + 1}`)
+  await one('[data-sentence][aria-busy=false]')
+  return app
+}
+
+async function choose(app: OpenedApp, menu: string, item: string): Promise<void> {
+  await app.press(menu)
+  await app.press(item)
+}
+
+describe('a demo', () => {
+  it('opens on its question, with a bar, What if… and two keys, and ends on its answer', async () => {
+    const app = await openAt('write', 0)
+    expect(stepRow()).toBe('1 of 6 | What if… | (Back) | Next')
+    expect(all('input, [role=slider], [role=tab]')).toEqual([])
+    expect(textsOf('[data-entry]')).toHaveLength(5)
+    await app.user.keyboard('{End}')
+    await says(/^A write is committed once/u)
+    expect(stepRow()).toBe('6 of 6 | What if… | Back | (Next)')
+  })
+
+  it('names the heartbeats of the frame that is about them, and no others', async () => {
+    const app = await openAt('election', 4)
+    const flying = () => attributesOf('[data-message] button', 'aria-label')
+    expect(flying()).toEqual([])
+    await app.press('Next')
+    await says(/heartbeats/u)
+    expect(flying()).toHaveLength(4)
+    expect(textsOf('[data-message]').join()).toContain('heartbeat')
+  })
+
+  it('has the story’s sentence where a script goes between two frames', async () => {
+    const app = await openAt('partition', 0)
+    await app.cluster.goTo(26)
+    await says(/S3/u)
+    await app.press('Next')
+    await says(/^S3 has three of five votes/u)
+  })
+
+  it('keeps its frame through a reload, also in the other ending', async () => {
+    const app = await openAt('figure-8', 6)
+    await becomes(() => history.state.frame?.index, 6)
+    app.close()
+    await openSlides(null)
+    await says(/^\(e\) Back to \(c\)/u)
+  })
+})
+
+describe('What if…', () => {
+  it('shows four actions, and stores nothing until one is chosen', async () => {
+    const app = await openAt('partition', 5)
+    await app.press('What if…')
+    await says(invitation)
+    expect(textsOf('[aria-label=Actions] button')).toEqual(['Write', 'Crash', 'Cut', 'More'])
+    expect(location.hash).toBe('#/demo/partition')
+    await app.press('Back to the demo')
+    await says(/^Client B writes x=3/u)
+  })
+
+  it('tells what follows, stays paused, and leads back to the same frame', async () => {
+    const app = await openAt('figure-8', 6)
+    await app.press('What if…')
+    await choose(app, 'Crash', 'Crash S4')
+    await says(/^S4 crashes/u)
+    await arrivesAt(/^#\/demo\/figure-8\?try=/u)
+    await choose(app, 'Write', 'Write x=5 at S1')
+    await says(/x=5.* committed/u)
+    expect(app.cluster.isPlaying()).toBe(false)
+    await app.press('Back to the demo')
+    await says(/^\(e\) Back to \(c\)/u)
+    expect(location.hash).toBe('#/demo/figure-8')
+  })
+
+  it('begins a branch also for what the demo does next', async () => {
+    const app = await openAt('retry', 1)
+    await app.press('What if…')
+    await choose(app, 'Crash', 'Crash S1')
+    await arrivesAt(/try=/u)
+  })
+
+  it('leads by More to the whole run, whose address keeps the debugger', async () => {
+    const app = await openAt('partition', 2)
+    await app.press('What if…')
+    await choose(app, 'More', 'The whole run in detail')
+    await arrivesAt('#/demo/partition?panel=story')
+    await one('[aria-label=Story]')
+    expect(app.viewStore.getState().grain).toBe('substep')
+  })
+})
+
+describe('Try it', () => {
+  it('has nothing that the lesson has not shown', async () => {
+    const app = await openSlides('#/learn/in-15-minutes/why-copies')
+    await app.press('Try it')
+    await says(invitation)
+    await app.press('Crash')
+    expect(textsOf('[role=menu]').join()).not.toContain('leader')
+    await app.press('Restart S4')
+    await app.press('More', await one('[aria-label=Actions]'))
+    await becomes(menuItems, ['Read x', 'The whole run in detail'])
+    await choose(app, 'Write', 'Write x=2')
+    await becomes(() => textsOf('[data-client=A]').at(-1), 'A put x=2 done')
+    await seesTexts('[data-entry^="S1:"]', ['x=1', 'x=2'])
+    expect(textsOf('main').join()).not.toMatch(/term|leader|majority|copies|session/u)
+    expect(app.cluster.isPlaying()).toBe(false)
+  })
+
+  it('tells the story once the lesson has its words, and notes its parts for a reload', async () => {
+    const app = await openSlides('#/learn/in-15-minutes/second-write')
+    await app.press('Try it')
+    await choose(app, 'Crash', 'Crash S1')
+    await says(/^The leader S1 crashes/u)
+    expect(controls('Back to the lesson')).toHaveLength(1)
+    await becomes(() => history.state.lessonParts.includes('terms'), true)
+    expect(history.state.lessonParts).not.toContain('links')
+  })
+})
