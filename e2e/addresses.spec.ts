@@ -9,7 +9,7 @@ test.describe('a new visitor', () => {
   test('goes back and forward through all places', async ({ raft, view, scenario }) => {
     const { page } = raft
     await raft.open({ speed: 0.3 })
-    await view.pageLink('Learn it step by step').click()
+    await view.pageLink('Learn').click()
     await expect(page).toHaveURL(/#\/learn$/)
     await view.pageLink('Sandbox').click()
     await expect(page).toHaveURL(/#\/sandbox$/)
@@ -27,9 +27,8 @@ test.describe('a new visitor', () => {
       await expect(page).toHaveURL(before)
     }
     await view.crashLeader.click()
-    await expect(view.captionText).toBeFocused()
     await raft.until(({ servers }) => servers.some(({ role }) => role === 'down'))
-    await view.button('Skip the introduction').click()
+    await view.pageLink('Open the sandbox').click()
     await expect(page).toHaveURL(/#\/sandbox$/)
     await page.goBack()
     await expect(view.crashLeader).toBeEnabled()

@@ -88,11 +88,9 @@ test.describe('to a new visitor', () => {
   }
 
   test('the first button crashes the leader, and the page tells what follows', async ({
-    learn,
     raft,
     view,
   }) => {
-    // A visitor has the paper's Raft. With check quorum, the leader that is cut off would step down.
     await raft.visit('./?speed=0.3')
     await raft.ready()
     await expect(view.crashLeader).toBeEnabled()
@@ -100,19 +98,13 @@ test.describe('to a new visitor', () => {
     await raft.until(({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 2))
     const { id, lastIndex } = await raft.untilLeader()
     await view.crashLeader.press('Enter')
-    await expect(view.captionText).toBeFocused()
     await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex })
-    await expect(view.caption).toContainText(/S\d leads term \d+, .* A majority has stored x=1/)
+    await expect(view.heading).toHaveText(new RegExp(`^${id} has crashed. S\\d leads now.$`))
     await expect(view.leaders).toHaveCount(1)
-    await expect(view.caption).toContainText('so it is committed')
-    await learn.expectFewControls()
+    await expect(view.button('Raft in 15 minutes')).toBeFocused()
     expect(await view.axe()).toEqual([])
-
-    await view.button(/^Cut S\d off$/).click()
-    await expect(view.caption).toContainText(/Only S\d reaches a majority/)
-    await expect(view.logs).toContainText('x=2')
-    await view.button(/^Heal, and restart S\d$/).click()
-    await expect(view.caption).toContainText(/in place of x=2/)
+    await raft.page.keyboard.press('Enter')
+    await expect(raft.page).toHaveURL(/#\/learn\/in-15-minutes/)
   })
 
   test('the greeting writes nothing where it is switched off', async ({ raft }) => {
@@ -126,10 +118,9 @@ test.describe('to a new visitor', () => {
   test('a double click on the first button crashes one server', async ({ raft, view }) => {
     await raft.open({ speed: 0.3 })
     await view.crashLeader.dblclick()
-    await expect(view.captionText).toBeFocused()
-    await expect(view.caption).toContainText(/so it is committed/)
+    await expect(view.heading).toContainText('leads now')
     expect((await raft.state()).servers.filter(({ role }) => role === 'down')).toHaveLength(1)
-    await view.button('Skip the introduction').click()
+    await view.pageLink('Open the sandbox').click()
     await expect(view.commandLine).toBeVisible()
     const { servers } = await raft.untilConverged()
     expect(servers.map(({ values }) => values)).toEqual(Array<unknown>(5).fill({}))

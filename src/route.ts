@@ -12,8 +12,7 @@ export { withoutFinalSigns, withWholeEscapes } from './link-white-space'
 export type Route = Page & { readonly isPresenting: boolean }
 
 export type Page =
-  /** `tour` explains what follows the visitor's first crash. It has the address of `intro`. */
-  | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' | 'wholeCourse' | 'demos' }
+  | { readonly page: 'intro' | 'sandbox' | 'lessons' | 'wholeCourse' | 'demos' }
   /** Without a `link` it shows the sandbox. With one, it shows that link's run or a “what if” of it. */
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
@@ -178,8 +177,6 @@ const pages: {
     mode: 'sandbox',
     parse: ({ path }) => (/^intro(\/|$)/u.test(path) ? { page: 'intro' } : null),
   },
-  // Only the visitor's first crash opens it.
-  tour: { mode: 'sandbox', parse: () => null },
   sandbox: {
     mode: 'sandbox',
     parse: ({ path }) => (/^sandbox(\/|$)/u.test(path) ? { page: 'sandbox' } : null),
@@ -289,7 +286,6 @@ export type Section = keyof typeof sections
 export function sectionOf(route: Page): Section | null {
   switch (route.page) {
     case 'intro':
-    case 'tour':
       return null
     case 'workshop':
       return 'Workshop'
@@ -392,7 +388,6 @@ function lessonAt(path: string): Page | null {
 export function formatRoute(route: Page): string {
   switch (route.page) {
     case 'intro':
-    case 'tour':
       return '#/intro'
     case 'sandbox':
       return '#/sandbox'

@@ -19,8 +19,8 @@ export class Screen {
   readonly sentence: Locator
   readonly verdicts: Locator
   readonly crashLeader: Locator
+  readonly heading: Locator
   readonly caption: Locator
-  readonly captionText: Locator
   readonly notices: Locator
   /** The notices that are no problems. */
   readonly infos: Locator
@@ -48,8 +48,8 @@ export class Screen {
     this.sentence = page.getByTestId('sentence')
     this.verdicts = page.getByRole('list', { name: 'Verdicts' })
     this.crashLeader = page.getByRole('button', { name: 'Crash the leader' })
+    this.heading = page.getByRole('heading', { level: 1 })
     this.caption = page.getByRole('region', { name: 'What happens' })
-    this.captionText = this.caption.getByRole('paragraph')
     this.halves = page.getByRole('list', { name: 'Joint consensus' }).getByRole('listitem')
     this.logs = page.getByRole('region', { name: 'Logs' })
     this.handOver = page.getByRole('button', { name: /^Make S\d leader: / })

@@ -22,7 +22,6 @@ const ExamPage = lazy(async () => (await import('../course/exam/ExamPage')).Exam
 const WholeCourse = lazy(async () => (await import('../course/pages/WholeCourse')).WholeCourse)
 const SolutionPage = lazy(async () => (await import('../course/pages/SolutionPage')).SolutionPage)
 const LessonEditor = lazy(async () => (await import('../course/editor/LessonEditor')).LessonEditor)
-const Introduction = lazy(async () => (await import('./first-run/Introduction')).Introduction)
 const CheckPage = lazy(async () => (await import('../judge/CheckPage')).CheckPage)
 const WorkshopPage = lazy(async () => (await import('../workshop/WorkshopPage')).WorkshopPage)
 const DemosPage = lazy(async () => (await import('./demos/DemosPage')).DemosPage)
@@ -64,13 +63,9 @@ const panels: PageView<'sandbox' | 'debug'> = {
 const views: { readonly [Name in PageName]: PageView<Name> } = {
   intro: {
     part: null,
-    next: [Introduction, Screen],
+    next: [CourseLessonPage, Screen],
     needsOwnCluster: true,
     draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
-  },
-  tour: {
-    part: Introduction,
-    draw: (_, firstRun) => firstRun !== null && <Introduction firstRun={firstRun} />,
   },
   sandbox: panels,
   debug: panels,

@@ -1,33 +1,26 @@
 import { speed } from '../../../core/explain/words'
-import { serversOf } from '../../../core/world/queries'
-import { sections } from '../../../route'
-import { useStores } from '../../parts/stores'
+import { formatRoute, lessonPage, sections } from '../../../route'
+import { firstPerMille } from '../../../runtime/cluster/speeds'
+import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useSpoken } from '../../parts/use-spoken'
 import { HeroStage } from '../../picture/stage/world/HeroStage'
+import { headlineAt } from './first-run-words'
 import styles from './FirstRunPage.module.css'
 import type { FirstRun } from './use-first-run'
 
+const firstLesson = { name: 'in-15-minutes', title: 'Raft in 15 minutes' } as const
+
+interface FirstRunProps {
+  /** Null while it loads. */
+  readonly firstRun: FirstRun | null
+}
+
 /**
  * The first page that a new visitor sees: a running cluster where the sandbox has it, one sentence, and a button that
- * crashes the leader. `firstRun` is null while it loads.
+ * crashes the leader. Once the others have a new one, the button leads to the first lesson.
  */
-export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null }) {
-  const { clusterStore } = useStores()
-  // The first record tells the speed.
-  const perMille = useFrameStore(clusterStore, ({ world }) =>
-    world === null || world.count === 0 ? 50 : world.perMille,
-  )
-  // A returning visitor's cluster may have another size.
-  const isFive = useFrameStore(
-    clusterStore,
-    ({ world }) => world === null || serversOf(world).length === 5,
-  )
-  const [subject, keep, elect] = isFive
-    ? ['Five servers', 'keep', 'elect']
-    : ['Your cluster', 'keeps', 'elects']
-  const leader = firstRun?.state === 'leading' ? firstRun.story.leader : null
-  const part = perMille === 1000 ? '' : `${speed(perMille).replace('×', '')} of `
-  const atSpeed = perMille === 0 ? '' : `, at ${part}real speed`
+export function FirstRunPage({ firstRun }: FirstRunProps) {
   return (
     <main className={styles.page}>
       <div className={styles.stage}>
@@ -36,31 +29,71 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
       <div className={styles.words}>
         <div className={styles.heading}>
           <p className={styles.purpose}>Raft keeps servers in agreement, even when some fail.</p>
-          <h1>
-            <span>
-              {subject} {leader !== null && `${keep} one log.`}
-            </span>{' '}
-            <span>{leader === null ? `${elect} a leader…` : `${leader} leads. Crash it.`}</span>
-          </h1>
+          <Headline firstRun={firstRun} />
         </div>
-        <button
-          type="button"
-          className={`btn ink ${styles.crash}`}
-          disabled={firstRun?.canCrash !== true}
-          onClick={() => firstRun?.send({ type: 'crash' })}
-        >
-          Crash the leader
-        </button>
-        <p className={styles.ways}>
-          <a href={sections.Learn}>Learn it step by step</a>
-          <a href={sections.Demos}>See the demos</a>
-          <a href={sections.Sandbox}>Open the sandbox</a>
-        </p>
+        <Ways firstRun={firstRun} />
       </div>
       <div className={styles.dock} data-dock />
-      <p className={styles.foot}>
-        Real Raft: each server is a Web Worker with its own database{atSpeed}.
-      </p>
+      <Foot firstRun={firstRun} />
     </main>
+  )
+}
+
+function Headline({ firstRun }: FirstRunProps) {
+  const { crashed = null, canCrash = false } = firstRun ?? {}
+  const { first, second, isNews } = useFrameStore(useStores().clusterStore, ({ world }) =>
+    headlineAt(world, { crashed, canCrash }),
+  )
+  useSpoken(isNews ? `${first} ${second}` : '')
+  return (
+    <h1>
+      <span>{first}</span> <span>{second}</span>
+    </h1>
+  )
+}
+
+/** Both steps have the same button, and it is never `disabled`, so that it keeps the keyboard's focus. */
+function Ways({ firstRun }: FirstRunProps) {
+  const openLesson = useOpenLesson()
+  const isReplaced = firstRun?.state === 'replaced'
+  const canCrash = firstRun?.canCrash === true
+  function onClick(): void {
+    if (isReplaced) openLesson(firstLesson.name)
+    else if (canCrash) firstRun.send({ type: 'crash' })
+  }
+  return (
+    <>
+      <button
+        type="button"
+        className={`btn ink ${styles.next}`}
+        aria-disabled={!isReplaced && !canCrash}
+        onClick={onClick}
+      >
+        {isReplaced ? firstLesson.title : 'Crash the leader'}
+      </button>
+      <p className={styles.ways}>
+        <a href={isReplaced ? sections.Learn : formatRoute(lessonPage(firstLesson.name))}>
+          {isReplaced ? 'See all the lessons' : firstLesson.title}
+        </a>
+        <a href={sections.Demos}>See the demos</a>
+        <a href={sections.Sandbox}>Open the sandbox</a>
+      </p>
+    </>
+  )
+}
+
+function Foot({ firstRun }: FirstRunProps) {
+  // The first record tells the speed. At the crash, time is paused for a moment while the cluster is copied.
+  const perMille = useFrameStore(useStores().clusterStore, ({ world }) =>
+    world === null || world.count === 0 || firstRun?.state === 'crashed'
+      ? firstPerMille
+      : world.perMille,
+  )
+  const part = perMille === 1000 ? '' : `${speed(perMille).replace('×', '')} of `
+  const atSpeed = perMille === 0 ? '' : `, at ${part}real speed`
+  return (
+    <p className={styles.foot}>
+      Real Raft: each server is a Web Worker with its own database{atSpeed}.
+    </p>
   )
 }

@@ -8,13 +8,21 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { openFirstRunCluster } from './first-run-cluster'
 
 it('leaves later branches to the user, also if it had to copy the cluster twice', async () => {
-  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  const simulated = openSimulatedCluster(plainHeader)
+  const cluster = openDebugger({
+    ...simulated,
+    // A simulated cluster has no speed.
+    request: async (request) =>
+      ['setSpeed', 'play'].includes(request.type)
+        ? { type: 'accepted' }
+        : simulated.request(request),
+  })
   const store = createClusterStore(cluster)
   const servers = openFirstRunCluster(cluster, () => store.getState().world)
-  await servers.request({ type: 'crash', server: s1, fault: null })
+  await servers.crash(s1)
   // The browser's Back button does this.
   await cluster.backToOwn()
-  await servers.request({ type: 'crash', server: s1, fault: null })
+  await servers.crash(s1)
   await servers.end(false)
 
   await cluster.fork()

@@ -1,9 +1,14 @@
 import { decodeCommand } from '../../../core/kv/command'
-import { entriesOf, paperOptions, type Log, type Entry } from '../../../core/raft/index'
+import {
+  entriesOf,
+  paperOptions,
+  type Log,
+  type Entry,
+  type ServerId,
+} from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
 import { logOf } from '../../../core/world/queries'
-import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Debugger } from '../../../playground/debug/debugger'
 import {
@@ -15,31 +20,27 @@ import { firstPerMille } from '../../../runtime/cluster/speeds'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 
 /**
- * The servers of the introduction. It never changes the user's own cluster: it only shows that one,
- * and works on a copy from its first request on. Each call waits for the earlier ones.
+ * The servers of the first page. It never changes the user's own cluster: it only shows that one,
+ * and works on a copy from the crash on. Each call waits for the earlier ones.
  */
 export interface FirstRunCluster {
   /**
-   * If the user has asked for the introduction and the own servers are not as new, shows five new ones. Otherwise it
+   * If the user has asked for the first page and the own servers are not as new, shows five new ones. Otherwise it
    * shows the own cluster, because a script that opens the site at this page expects that one.
    */
   begin(isAskedFor: boolean): Promise<void>
-  /** Whether the own cluster is shown although the introduction would not work on a copy of it. */
+  /** Whether the own cluster is shown although the first page would not work on a copy of it. */
   needsNewServers(): boolean
   /** Shows five new servers. */
   renew(): Promise<void>
-  request(...requests: readonly Request[]): Promise<void>
-  /** Sends a put to one server, and doesn't wait for the answer. */
-  write(put: Request): Promise<void>
+  /** Crashes a server, and lets time run at the usual speed. */
+  crash(server: ServerId): Promise<void>
   /** Takes no more requests, and goes back to the user's own cluster if `goesBack`. */
   end(goesBack: boolean): Promise<void>
 }
 
-/** The settings of a new visitor's cluster. With check quorum, a leader that is cut off would step down. */
+/** The settings of a new visitor's cluster. */
 const usual = { ...defaultSettings, options: paperOptions }
-
-export const play: Request = { type: 'play' }
-export const usualSpeed: Request = { type: 'setSpeed', speed: firstPerMille / 1000 }
 
 export function openFirstRunCluster(cluster: Debugger, shown: () => World | null): FirstRunCluster {
   const queue = createTaskQueue()
@@ -66,8 +67,12 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
 
   async function loadNew(): Promise<void> {
     await load(newWorld(newHeader('', 'introduction', clusterFromSettings('', usual))))
-    await cluster.requestLive(usualSpeed)
-    await cluster.requestLive(play)
+    await run()
+  }
+
+  async function run(): Promise<void> {
+    await cluster.requestLive({ type: 'setSpeed', speed: firstPerMille / 1000 })
+    await cluster.requestLive({ type: 'play' })
   }
 
   async function goBack(): Promise<void> {
@@ -90,16 +95,11 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
       }),
     needsNewServers: () => needsNewServers(cluster, shown()),
     renew: () => inTurn(() => loadNew().then(cluster.caughtUp)),
-    request: (...requests) =>
+    crash: (server) =>
       inTurn(async () => {
         await leaveOwn()
-        for (const request of requests) await cluster.requestLive(request)
-      }),
-    write: (put) =>
-      inTurn(async () => {
-        await leaveOwn()
-        // The caption tells what became of it.
-        cluster.requestLive(put).catch(() => undefined)
+        await cluster.requestLive({ type: 'crash', server, fault: null })
+        await run()
       }),
     end(goesBack) {
       isOver = true

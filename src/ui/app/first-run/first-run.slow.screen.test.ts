@@ -1,8 +1,7 @@
-import { fireEvent } from '@testing-library/dom'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 
 import { lastIndex, serverId } from '../../../core/raft/index'
-import { logOf } from '../../../core/world/queries'
+import { leaderOf, logOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
@@ -10,13 +9,10 @@ import { navigate } from '../../../playground/store/navigate'
 import { drawn } from '../testing/clock'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
 import { all, arrivesAt, find } from '../testing/read-page'
-import { openSlides, stepRow } from '../testing/slides'
+import { openSlides } from '../testing/slides'
 import { isGreeted, showFirstFrame } from './first-frame'
 import { firstFrameHtml } from './first-frame-html'
 
-const caption = () => textOf(find('[data-panel=narration] p'))
-const asked = ({ requests }: OpenedApp, type: Request['type']) =>
-  requests.filter((request) => request.type === type)
 const speedOf = (app: OpenedApp) =>
   app.requests.findLast((request) => request.type === 'setSpeed')?.speed
 
@@ -35,10 +31,7 @@ function roleOf(app: OpenedApp, id: string) {
 
 const worldOf = ({ clusterStore }: OpenedApp) => clusterStore.getState().world as World
 
-const leadersOf = (app: OpenedApp) =>
-  Object.keys(worldOf(app).servers).filter((id) => roleOf(app, id) === 'leader')
-
-/** What the introduction must leave as it was. */
+/** What the first page must leave as it was. */
 function summaryOf(app: OpenedApp) {
   const { servers, clients, links } = worldOf(app)
   const { live, own } = app.cluster.state()
@@ -58,16 +51,7 @@ async function elect(app: OpenedApp, id: string): Promise<void> {
   await runUntil(app, () => roleOf(app, id) === 'leader')
 }
 
-/** Lets one event happen in each frame, until the caption has this text. */
-async function runUntilSaid(app: OpenedApp, text: string): Promise<void> {
-  for (let events = 0; !caption().includes(text); events++) {
-    expect(events, caption()).toBeLessThan(600)
-    await app.cluster.request({ type: 'step' })
-    await drawn()
-  }
-}
-
-/** Opens the first page over the visitor's own cluster, and waits for the servers of the introduction. */
+/** Opens the first page over the visitor's own cluster, and waits for the new servers. */
 async function openWithLeader() {
   const app = await openSlides('#/sandbox')
   await app.cluster.request({ type: 'crash', server: serverId('S5'), fault: null })
@@ -80,110 +64,51 @@ async function openWithLeader() {
   return { app, before }
 }
 
-/** The parts of the introduction, each with what it must say. */
-const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
-  async (app) => {
-    await app.press('Crash the leader')
-    await sees(
-      /S1 has crashed\. The server whose election timer ends first asks for votes: S\d in/u,
-    )
-    await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
-  },
-  async (app) => {
-    await timeOut(app, 'S2')
-    await sees('S2 asks for votes in term 2. It has 1 and needs 3')
-    await waitFor(() => expect(speedOf(app)).toBe(0.01))
-  },
-  async (app) => {
-    await runUntil(app, () => leadersOf(app).length === 1)
-    await sees(`${leadersOf(app)[0]} leads term`)
-    expect(stepRow()).toBe('')
-    await runUntilSaid(app, 'A majority has stored x=1, so it is committed')
-    // Another server may have timed out and taken over meanwhile.
-    expect([stepRow(), speedOf(app)]).toEqual([`Cut ${leadersOf(app).join()} off`, 0.05])
-  },
-  async (app) => {
-    const [rival] = leadersOf(app)
-    const earlierPuts = asked(app, 'put').length
-    await app.press(`Cut ${rival} off`)
-    await sees(`${rival} is cut off`)
-    await waitFor(() => expect(worldOf(app).links.cuts).not.toEqual([]))
-    await runUntil(app, () => leadersOf(app).length === 2)
-    const winner = leadersOf(app).find((id) => id !== rival)
-    await sees(`and ${rival} does not know it.`)
-    await runUntilSaid(app, `Each gets a write. Only ${winner} reaches a majority`)
-    expect(asked(app, 'put').slice(earlierPuts)).toMatchObject([
-      { value: '2', server: rival },
-      { value: '3', server: winner },
-    ])
-  },
-  async (app) => {
-    const crashed = Object.values(worldOf(app).servers).find(({ status }) => status === 'down')
-    await app.press(`Heal, and restart ${crashed?.id}`)
-    await sees('The network is whole again')
-    await runUntilSaid(app, 'entries in place of x=2')
-    expect(stepRow()).toBe('Raft in 15 minutes | Open the sandbox')
-  },
-]
+const darkButton = () => find('main .ink')
+const isWaiting = () => darkButton().getAttribute('aria-disabled') === 'true'
 
-describe('the introduction', () => {
-  it.each([1, 2, 4, 5])('leaves the visitor’s cluster as it was after %i parts', async (count) => {
+async function crashLeader(app: OpenedApp): Promise<void> {
+  await app.press('Crash the leader')
+  await sees('S1 has crashed. The others wait for it…')
+}
+
+async function replaceLeader(app: OpenedApp): Promise<void> {
+  await timeOut(app, 'S2')
+  await sees('S1 has crashed. The others elect a leader…')
+  expect([textOf(darkButton()), isWaiting()]).toEqual(['Crash the leader', true])
+  const leader = () => leaderOf(worldOf(app))
+  await runUntil(app, () => leader() !== null)
+  await sees(`S1 has crashed. ${leader()} leads now.`)
+  await waitFor(() => expect(textOf(darkButton())).toBe('Raft in 15 minutes'))
+}
+
+describe('the first page', () => {
+  it('tells of the crash and the new leader, and the focused button leads on to Raft in 15 minutes', async () => {
     const { app, before } = await openWithLeader()
-    for (const part of parts.slice(0, count)) await part(app)
-    await app.press(count === parts.length ? 'Open the sandbox' : 'Skip the introduction')
+    darkButton().focus()
+    await crashLeader(app)
+    await replaceLeader(app)
+    await waitFor(() => expect(textOf(find('[data-announcer]'))).toMatch(/S\d leads now/u))
+    expect([document.activeElement, isWaiting()]).toEqual([darkButton(), false])
+    expect([location.hash, ...controls('Raft in 15 minutes')]).toEqual(['#/intro', darkButton()])
+    await app.press('Raft in 15 minutes')
+    await arrivesAt('#/learn/in-15-minutes')
+    await waitFor(() => find('[data-testid=lesson-text]:not(:empty)'))
+    navigate(app.viewStore, { page: 'sandbox' })
+    await waitFor(() => expect(summaryOf(app)).toEqual(before))
+  })
+
+  it.each([
+    ['before the crash', []],
+    ['without a leader', [crashLeader]],
+    ['with a new leader', [crashLeader, replaceLeader]],
+  ])('leaves the visitor’s cluster as it was when it is left %s', async (_, parts) => {
+    const { app, before } = await openWithLeader()
+    for (const part of parts) await part(app)
+    await app.press('Open the sandbox')
     await arrivesAt('#/sandbox')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
     expect(speedOf(app)).toBe(0.05)
-  })
-
-  it('goes on when the visitor crashes a server on its stage, and keeps that to itself', async () => {
-    const { app, before } = await openWithLeader()
-    await app.press('Crash the leader')
-    await sees('S1 has crashed')
-    fireEvent.click(find('button[data-server=S3]'))
-    await app.press('Crash: S3')
-    await waitFor(() => expect(roleOf(app, 'S3')).toBeUndefined())
-    await app.press('Skip the introduction')
-    await waitFor(() => expect(summaryOf(app)).toEqual(before))
-  })
-
-  it('leads on to Raft in 15 minutes', async () => {
-    const { app } = await openWithLeader()
-    for (const part of parts) await part(app)
-    await app.press('Raft in 15 minutes')
-    await arrivesAt('#/learn/in-15-minutes')
-    await sees('These five circles are servers')
-  })
-
-  it('goes on to its end if the first winner is replaced at once', async () => {
-    vi.spyOn(crypto, 'getRandomValues').mockReturnValue(Uint32Array.of(16))
-    const { app } = await openWithLeader()
-    for (const part of parts) await part(app)
-    // The first write is sent again to the next leader.
-    expect(asked(app, 'put')).toMatchObject(['1', '1', '2', '3'].map((value) => ({ value })))
-  })
-
-  it('keeps the replaced entry marked while its last caption stands', async () => {
-    const { app } = await openWithLeader()
-    for (const part of parts) await part(app)
-    expect(asked(app, 'put')).toHaveLength(3)
-    await app.cluster.request({
-      type: 'crash',
-      server: serverId(leadersOf(app)[0] ?? ''),
-      fault: null,
-    })
-    await sees('crashed')
-    await drawn()
-    expect(all('[data-mark=gone]').map(textOf).join()).toContain('x=2')
-  })
-
-  it('says nothing of its own servers while it goes back to the visitor’s', async () => {
-    const { app } = await openWithLeader()
-    for (const part of parts.slice(0, 2)) await part(app)
-    vi.spyOn(app.cluster, 'backToOwn').mockReturnValue(new Promise(() => {}))
-    await app.press('Skip the introduction')
-    await waitFor(() => expect(caption()).toBe('The sandbox opens, with a cluster of your own.'))
-    expect(all('[aria-current=step]')).toEqual([])
   })
 
   it.each<[string, Request]>([
@@ -202,7 +127,7 @@ describe('the introduction', () => {
     await runUntil(app, () => ['leader', undefined].includes(roleOf(app, 'S1')))
     await sees('S1 has crashed')
     await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
-    for (const part of parts.slice(1)) await part(app)
+    await replaceLeader(app)
     await app.press('Open the sandbox')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
@@ -228,7 +153,7 @@ describe('the introduction', () => {
   )
 
   it.each([
-    ['Learn it step by step', '#/learn'],
+    ['Raft in 15 minutes', '#/learn/in-15-minutes'],
     ['Open the sandbox', '#/sandbox'],
   ])('has nothing to crash before an election, and offers “%s”', async (way, address) => {
     const app = await openSlides('#/sandbox')
@@ -237,7 +162,7 @@ describe('the introduction', () => {
     await app.cluster.caughtUp()
     await drawn()
     await sees('Five servers elect')
-    expect(controls('Crash the leader')[0]?.matches(':disabled')).toBe(true)
+    expect(isWaiting()).toBe(true)
     await app.press(way)
     await arrivesAt(address)
   })

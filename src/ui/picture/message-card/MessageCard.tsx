@@ -46,7 +46,7 @@ export function MessageCard({ layer }: MessageCardProps) {
   const { viewStore, clusterStore } = useStores()
   const { look, parts, kind } = usePicture()
   const { isOnSlide } = useStage()
-  // Lessons and the introduction follow a script, puzzles have their own moves, and a framed recording is only read.
+  // Lessons and the first page follow a script, puzzles have their own moves, and a framed recording is only read.
   const canDrop = useFrameStore(viewStore, ({ route: { page, isPresenting } }) => {
     return (
       page === 'sandbox' || (page === 'debug' && (isPresenting || (kind === 'run' && !isOnSlide)))

@@ -1,4 +1,3 @@
-import type { World } from '../../../core/world/world'
 import { EndFaultChip, EndFaultMenu } from '../faults/EndFaultChip'
 import { LogGrid } from '../logs/world/LogGrid'
 import { useRowParts } from './use-row-parts'
@@ -6,11 +5,10 @@ import { useRowParts } from './use-row-parts'
 const chips = { Chip: EndFaultChip, Summary: EndFaultMenu }
 
 interface RowsProps {
-  readonly since?: World | null
   readonly showsCommitIndex?: boolean
 }
 
 /** The rows of the sandbox: each server's log and words, with the faults above them and the clients below. */
-export function Rows({ since, showsCommitIndex = false }: RowsProps) {
-  return <LogGrid since={since} told={useRowParts(chips, { showsCommitIndex })} />
+export function Rows({ showsCommitIndex = false }: RowsProps) {
+  return <LogGrid told={useRowParts(chips, { showsCommitIndex })} />
 }

@@ -41,7 +41,7 @@ interface SlideProps extends SlideContent {
   readonly children?: ReactNode
 }
 
-/** The layout of lessons, puzzles, the introduction, Present and frames: a large picture, one text, and a way on. */
+/** The layout of lessons, puzzles, Present and frames: a large picture, one text, and a way on. */
 export function Slide(props: SlideProps) {
   const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
   const { spec = usualSpec, isMoving, isRingAlone, futures, heading, timeline } = props

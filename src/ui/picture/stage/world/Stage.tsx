@@ -26,10 +26,10 @@ const nodeTypes = { server: ServerNode }
 /** Up to this many pixels, a press is a click and not a drag. */
 const clickDistance = 4
 
-/** The ring of the sandbox: servers, links, faults and messages. With `hasCaptions` it is as large as the first page's. */
-export function Stage({ hasCaptions = false }: { readonly hasCaptions?: boolean }) {
+/** The ring of the sandbox: servers, links, faults and messages. */
+export function Stage() {
   return (
-    <WorldStage isOnSlide={false} hasCaptions={hasCaptions}>
+    <WorldStage isOnSlide={false} hasCaptions={false}>
       <Flow />
     </WorldStage>
   )

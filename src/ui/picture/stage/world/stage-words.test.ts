@@ -5,7 +5,6 @@ import { withSlot } from '../../../../core/world/applied'
 import { sidesOf } from '../../../../core/world/partition'
 import { leaderRole, sampleWorld } from '../../../../core/world/testing/sample-world'
 import type { World } from '../../../../core/world/world'
-import { drainingText, glanceAt, votingText } from '../../../app/first-run/first-run-words'
 import { headlineOf } from './stage-words'
 
 function withCuts(...cuts: string[]): World {
@@ -144,10 +143,6 @@ describe('the title of the stage', () => {
     expect(headlineOf(splitVote()).sentence).toMatchInlineSnapshot(
       `"No leader: S1 and S3 split the votes of term 5."`,
     )
-    expect(glanceAt(splitVote())?.isVoting).toBe(false)
-    expect(drainingText('S4', splitVote(), 0)).toMatchInlineSnapshot(
-      `"The votes of term 5 are split, so nobody wins. The next election begins soon: S1 in 0.0 s."`,
-    )
   })
 
   it('a vote is split although a server that was down all term has restarted before', () => {
@@ -160,9 +155,6 @@ describe('the title of the stage', () => {
   it('a vote is not split while somebody can still win it', () => {
     const open = withVote(splitVote(), 'S5', null)
     expect(headlineOf(open).sentence).toMatchInlineSnapshot(`"No leader. S1 and S3 ask for votes."`)
-    expect(votingText(open)).toMatchInlineSnapshot(
-      `"S1 and S3 ask for votes in term 5: S1 has 1, S3 has 1. A leader needs 3 of 5."`,
-    )
   })
 
   it('a term that had a leader is no split vote, although that leader has crashed', () => {
