@@ -20,7 +20,7 @@ export function serverInFrame(page: Page): Locator {
 }
 
 export function visibleServers(page: Page): Locator {
-  return page.locator('button[data-server]:visible')
+  return page.locator('[data-stage] [data-server]:visible')
 }
 
 /** Reloads as Shift does: past the cache and the service worker. */

@@ -71,7 +71,7 @@ async function visitAll(address: string): Promise<Round> {
     const floor = await openFloor(page, address)
     await page.goto(`${address}?speed=1`)
     const { servers, leader } = await untilSeen(page, 'leader')
-    // A returning visitor has the service worker, and has left the introduction.
+    // A returning visitor has the service worker, and has left the first page.
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
     await openFloor(page, address)
     await page.evaluate(() => localStorage.setItem('raft-view/view', '{"hasStarted":true}'))
@@ -94,7 +94,7 @@ function watch(): void {
     port2.postMessage(null)
   }
   const look = () => {
-    const drawn = [...document.querySelectorAll('button[data-server], circle[data-server]')]
+    const drawn = [...document.querySelectorAll('[data-stage] [data-server], circle[data-server]')]
     const hasServers =
       drawn.filter((each) => each.checkVisibility({ visibilityProperty: true })).length === 5
     note('servers', hasServers)

@@ -1,8 +1,9 @@
 import { use, useState } from 'react'
 import { useStore } from 'zustand'
 
-import { hasOwnRun, sectionOf } from '../../route'
+import { hasOwnRun, isLinked, sectionOf, type Page } from '../../route'
 import type { FirstRun } from './first-run/use-first-run'
+import { WaitingPage } from './first-run/WaitingPage'
 import { Region, lazy } from '../parts/Region'
 import { ReopeningContext, StoresContext, useStores } from '../parts/stores'
 import styles from './App.module.css'
@@ -55,7 +56,7 @@ export function App() {
           key={`${view.key ?? route.page} ${place?.visit}`}
           name="The screen"
           area="main"
-          loading={view.key !== 'panels' && <p className={styles.loading}>Loading…</p>}
+          loading={<Loading page={route} />}
         >
           {isWaiting ? (
             <p className={styles.loading}>Opening your run…</p>
@@ -65,7 +66,7 @@ export function App() {
         </Region>
       </div>
       {landings > 0 && !isReopening && (
-        <Region key={landings} name="The introduction">
+        <Region key={landings} name="The first page">
           <StoresContext value={place?.sandbox() ?? stores}>
             <FirstRunProgress
               isFirstPage={firstPage === 'intro' && landings === 1}
@@ -85,7 +86,14 @@ export function App() {
   )
 }
 
-/** How often the visitor has come to the first page. The introduction begins anew each time. */
+/** Stands for a page until its code has arrived. A link keeps one picture until its run is shown. */
+function Loading({ page }: { readonly page: Page }) {
+  const isOfLink = page.page === 'lesson' ? isLinked(page.name) : hasOwnRun(page)
+  if (isOfLink) return <WaitingPage />
+  return viewOf(page.page).key !== 'panels' && <p className={styles.loading}>Loading…</p>
+}
+
+/** How often the visitor has come to the first page. It begins anew each time. */
 function useLandings(isLanding: boolean): number {
   const [last, setLast] = useState({ isLanding, count: Number(isLanding) })
   if (last.isLanding !== isLanding) setLast({ isLanding, count: last.count + Number(isLanding) })

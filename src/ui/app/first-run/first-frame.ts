@@ -5,7 +5,7 @@ import { pathOf } from '../../picture/layout/lane'
 import { layoutStage } from '../../picture/layout/stage-layout'
 
 /**
- * Whether a new visitor to this address gets the introduction. Not with a link to a run or a lesson, nor where the
+ * Whether a new visitor to this address gets the first page. Not with a link to a run or a lesson, nor where the
  * address says `greeting=off` or asks for another kind of page.
  */
 export function isGreeted({ hash, searchParams }: URL): boolean {
@@ -18,7 +18,7 @@ export function isOtherPage(parameters: URLSearchParams): boolean {
 
 /**
  * Shows a new visitor the first page, which is in the HTML (`first-frame-html.tsx`), until the app draws the same.
- * A visitor who returns to the cluster sees only its servers. Returns false if there is nothing to show.
+ * A visitor who opens a link or returns to the cluster sees `WaitingPage`. Returns false if there is nothing to show.
  */
 export function showFirstFrame(address: URL): boolean {
   const { theme, hasStarted, mode } = keptView(address)
@@ -26,29 +26,37 @@ export function showFirstFrame(address: URL): boolean {
     document.documentElement.dataset['theme'] = theme
   const frame = document.getElementById('first-frame')
   if (frame === null) return false
-  if (hasStarted === true || !isGreeted(address)) {
-    const place = isRouteLike(address.hash) ? parseRoute(address.hash)?.page : (mode ?? 'sandbox')
-    if (isOtherPage(address.searchParams) || (place !== 'sandbox' && place !== 'debug'))
-      return false
-    reduceToServers(frame)
-  }
+  const isLanding = hasStarted !== true && isGreeted(address)
+  if (!isLanding && !showWaiting(frame, address, mode)) return false
   frame.hidden = false
-  arrange(frame)
+  arrange(frame, isLanding)
+  hideAdviceUntilFailure()
   return true
 }
 
-/** Leaves the header, and the servers about where the app will draw them. */
-function reduceToServers(frame: HTMLElement): void {
-  const caption = document.createElement('p')
-  caption.textContent = 'Starting your cluster…'
-  caption.style.cssText = 'grid-area: 3 / 1; text-align: center; color: var(--muted)'
-  frame.replaceChildren(...frame.querySelectorAll('header, [data-stage]'), caption)
+/** Replaces the first page. Returns false if the address leads to no run. */
+function showWaiting(frame: HTMLElement, { hash, search }: URL, mode: unknown): boolean {
+  const place = isRouteLike(hash) ? parseRoute(hash)?.page : (mode ?? 'sandbox')
+  const parameters = new URLSearchParams(search)
+  // A link is presented only once it is open.
+  if (place === 'link') parameters.delete('present')
+  const waiting = frame.querySelector<HTMLTemplateElement>('template[data-waiting]')?.content
+  const hasRun = place === 'link' || place === 'sandbox' || place === 'debug'
+  if (!hasRun || isOtherPage(parameters) || waiting === undefined) return false
+  if (place !== 'link') waiting.querySelector('h1')?.replaceChildren('Starting your cluster…')
+  frame.querySelector('main')?.replaceWith(waiting)
   frame.dataset['returning'] = ''
-  // The stage's part of the height, in percent. A tablet has the logs below the stage.
-  const height = matchMedia('(width < 68.75rem) and (height >= 31.25rem)').matches ? 45 : 71
-  const isPhone = matchMedia('(width < 37.5rem)').matches
-  frame.style.cssText = `display: grid; height: 100dvh; background: var(--surface);
-    grid-template: 'head head' auto '. .' ${isPhone ? '18.75rem / 1fr 0' : `${height}dvh / 1fr 1fr`}`
+  return true
+}
+
+/**
+ * The HTML has a text for visitors whose scripts don't run, which appears after some seconds. On a slow network it
+ * would cover the frame. The first script rejects if it can't load the app, and only then is the text needed.
+ */
+function hideAdviceUntilFailure(): void {
+  const style = document.querySelector<HTMLElement>('.not-started')?.style
+  style?.setProperty('visibility', 'hidden')
+  addEventListener('unhandledrejection', () => style?.removeProperty('visibility'), { once: true })
 }
 
 /**
@@ -61,14 +69,14 @@ function keptView({ pathname }: URL): Readonly<Record<string, unknown>> {
   return { ...keptAs(''), ...keptAs(`${folder}/`) }
 }
 
-/** Puts the servers and their links where `HeroStage` does. */
-function arrange(frame: HTMLElement): void {
+/** Puts the servers and their links where the app does. */
+function arrange(frame: HTMLElement, hasCaptions: boolean): void {
   const stage = frame.querySelector('[data-stage]')
   if (stage === null) return
   const size = { width: stage.clientWidth, height: stage.clientHeight }
   const discs = [...frame.querySelectorAll<HTMLElement>('[data-place]')]
   const ids = discs.map(({ dataset }) => dataset['place'] as ServerId)
-  const { servers, disc, links, line } = layoutStage(ids, size, {}, true)
+  const { servers, disc, links, line } = layoutStage(ids, size, {}, hasCaptions)
   for (const { dataset, style } of discs) {
     const { x = 0, y = 0 } = servers.get(dataset['place'] ?? '') ?? {}
     style.left = `${x - disc / 2}px`

@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { lastIndex, serverId } from '../../../core/raft/index'
 import { leaderOf, logOf } from '../../../core/world/queries'
@@ -191,31 +191,58 @@ describe('before the app has arrived', () => {
   })
 
   const html = firstFrameHtml()
+  const brokenLink = '#/run?d=abc'
+  const places = (inside: Element) => [
+    ...all('[data-place]', inside).map(({ style }) =>
+      [style.left, style.top, style.width].join(' '),
+    ),
+    ...all('[data-link] path', inside).map((path) => path.getAttribute('d')),
+  ]
+
   it.each([
-    ['', null, 'the first page'],
-    ['#/debug', null, 'the servers'],
-    ['#/learn', null, 'nothing'],
-    ['?embed', null, 'nothing'],
-    ['', { hasStarted: true }, 'the servers'],
-    ['', { hasStarted: true, mode: 'learn' }, 'nothing'],
-    ['#/sandbox', { hasStarted: true, mode: 'learn' }, 'the servers'],
-  ])('“%s” with the stored view %j shows %s', (address, view, shown) => {
+    ['', null, 'Five servers elect a leader…'],
+    ['#/debug', null, 'Starting your cluster…'],
+    ['#/learn', null, null],
+    ['?embed', null, null],
+    ['', { hasStarted: true }, 'Starting your cluster…'],
+    ['', { hasStarted: true, mode: 'learn' }, null],
+    ['#/sandbox', { hasStarted: true, mode: 'learn' }, 'Starting your cluster…'],
+    [brokenLink, null, 'Opening the run…'],
+    [`?present${brokenLink}`, { hasStarted: true, mode: 'learn' }, 'Opening the run…'],
+    [`?embed${brokenLink}`, null, null],
+  ])('“%s” with the stored view %j shows “%s”', (address, view, heading) => {
     if (view !== null) localStorage.setItem('raft-view/%2Fraft%2F/view', JSON.stringify(view))
     const frame = find('#first-frame', addToPage(html))
-    const isShown = shown !== 'nothing'
+    const isShown = heading !== null
     expect([showFirstFrame(at(address)), frame.hidden]).toEqual([isShown, !isShown])
     if (!isShown) return
-    expect(textOf(frame).includes('Crash the leader')).toBe(shown === 'the first page')
-    expect(textOf(frame).includes('Starting your cluster…')).toBe(shown === 'the servers')
+    expect(all('h1', frame).map(textOf)).toEqual([heading])
+    expect(all('[data-server]', frame)).toHaveLength(5)
+  })
+
+  it('the text about JavaScript covers the frame only if the app fails to load', () => {
+    const advice = find('.not-started', addToPage(`${html}<p class="not-started"></p>`))
+    showFirstFrame(at(brokenLink))
+    expect(advice.style.visibility).toBe('hidden')
+    dispatchEvent(new Event('unhandledrejection'))
+    expect(advice.style.visibility).toBe('')
+  })
+
+  it('the app goes on with the same picture while it opens a link', async () => {
+    const page = addToPage(html)
+    showFirstFrame(at(brokenLink))
+    const early = [textOf(find('main')), ...places(page)]
+    page.remove()
+    let answer = (_: Response): void => {}
+    vi.spyOn(globalThis, 'fetch').mockReturnValue(new Promise((resolve) => (answer = resolve)))
+    await openSlides('#/run?file=./run.raft')
+    await waitFor(() => expect(fetch).toHaveBeenCalled())
+    await waitFor(() => expect([textOf(find('main')), ...places(document.body)]).toEqual(early))
+    answer(new Response('', { status: 404 }))
+    await sees('This link could not be opened.')
   })
 
   it('the servers stand where the app will draw them, in the stored theme', async () => {
-    const places = (inside: Element) => [
-      ...all('[data-place]', inside).map(({ style }) =>
-        [style.left, style.top, style.width].join(' '),
-      ),
-      ...all('[data-link] path', inside).map((path) => path.getAttribute('d')),
-    ]
     localStorage.setItem('raft-view/view', JSON.stringify({ theme: 'dark' }))
     onTestFinished(() => document.documentElement.removeAttribute('data-theme'))
     const page = addToPage(html)

@@ -6,36 +6,30 @@ import { Logo } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { usePageTitle } from '../../parts/use-page-title'
 import { problemText } from '../../parts/use-request'
-import { useSpoken } from '../../parts/use-spoken'
 import plain from '../../parts/PlainPage.module.css'
+import { WaitingPage, openingText } from '../first-run/WaitingPage'
 import styles from './OpenRun.module.css'
 import { openLink } from './open-link'
 
-/** Opens a link. Until its run is ready, the page shows only the progress, or why the link can't be opened. */
+/** Opens a link. Until its run is ready, the page shows five servers and the progress, or why the link can't be opened. */
 export function LinkPage({ link }: { readonly link: Link }) {
   const { viewStore } = useStores()
   const { done, problem } = useLink(link)
-  const title = problem === null ? 'Opening the link…' : 'This link could not be opened.'
+  const title = problem === null ? openingText : 'This link could not be opened.'
   usePageTitle(title)
-  useSpoken(problem === null ? title : '')
+  if (problem === null) return <WaitingPage done={done} />
   return (
     <main className={`${plain.page} ${styles.link}`}>
       <Logo />
       <h1>{title}</h1>
-      {problem === null ? (
-        <progress aria-label="Opening the link" value={done ?? undefined} />
-      ) : (
-        <>
-          <p role="alert">{problem}</p>
-          <button
-            type="button"
-            className="btn ink"
-            onClick={() => navigate(viewStore, { page: 'sandbox' })}
-          >
-            Open the sandbox
-          </button>
-        </>
-      )}
+      <p role="alert">{problem}</p>
+      <button
+        type="button"
+        className="btn ink"
+        onClick={() => navigate(viewStore, { page: 'sandbox' })}
+      >
+        Open the sandbox
+      </button>
     </main>
   )
 }
