@@ -99,7 +99,7 @@ test.describe('to a new visitor', () => {
     const { id, lastIndex } = await raft.untilLeader()
     await view.crashLeader.press('Enter')
     await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex })
-    await expect(view.heading).toHaveText(new RegExp(`^${id} has crashed. S\\d leads now.$`))
+    await expect(view.heading).toHaveText(/^The others elected S\d\. It is the new leader\.$/)
     await expect(view.leaders).toHaveCount(1)
     await expect(view.button('Raft in 15 minutes')).toBeFocused()
     expect(await view.axe()).toEqual([])
@@ -118,7 +118,7 @@ test.describe('to a new visitor', () => {
   test('a double click on the first button crashes one server', async ({ raft, view }) => {
     await raft.open({ speed: 0.3 })
     await view.crashLeader.dblclick()
-    await expect(view.heading).toContainText('leads now')
+    await expect(view.heading).toContainText('the new leader')
     expect((await raft.state()).servers.filter(({ role }) => role === 'down')).toHaveLength(1)
     await view.pageLink('Open the sandbox').click()
     await expect(view.commandLine).toBeVisible()

@@ -282,7 +282,7 @@ export const sections = {
 
 export type Section = keyof typeof sections
 
-/** The link that the header marks on a page. The introduction and shared runs belong to none. */
+/** The link that the header marks on a page. The first page and shared runs belong to none. */
 export function sectionOf(route: Page): Section | null {
   switch (route.page) {
     case 'intro':

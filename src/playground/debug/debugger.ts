@@ -46,7 +46,7 @@ export interface Branch extends Pick<SharedRun, 'testSteps'> {
   readonly divergence: { readonly event: number; readonly sentence: string } | null
   /** Whether a recorded hash of its own events was compared with the fold. */
   readonly isCompared: boolean
-  /** Whether a lesson or the introduction has made all of it, and the user has done nothing in it. */
+  /** Whether a lesson or the first page has made all of it, and the user has done nothing in it. */
   readonly isWatched?: boolean
   /** The branch that it repeats without an event or a mistake. That need not be its parent. */
   readonly original?: string
@@ -299,7 +299,7 @@ export interface Debugger extends Cluster {
   discard(branch: string): void
   /** Keeps new branches from taking these ids and names, which branches elsewhere have. */
   reserve(taken: readonly string[]): void
-  /** Runs what the introduction or a script prepares. A branch that begins meanwhile is only watched, until the user acts in it. */
+  /** Runs what the first page or a script prepares. A branch that begins meanwhile is only watched, until the user acts in it. */
   byLesson<T>(act: () => Promise<T>): Promise<T>
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
   /** The events that a request would cause at the moment that is shown. Nothing is changed. */

@@ -135,7 +135,7 @@ export function recordForReload(
   return () => (hasRead ? leftRuns(cluster, tapes, ownSpeed()) : null)
 }
 
-/** The speed that the own cluster last had. Chaos and the introduction set others, which the user has not chosen. */
+/** The speed that the own cluster last had. Chaos and the first page set others, which the user has not chosen. */
 function followOwnSpeed(cluster: Debugger): () => number | undefined {
   let latest: number | undefined
   function note(ran: number | undefined): void {

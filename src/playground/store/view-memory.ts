@@ -24,7 +24,7 @@ export function recallView(site: string): Partial<ViewState> {
   }
 }
 
-/** The page for an address that names none: the introduction for a new visitor if `isGreeted`, else the last mode. */
+/** The page for an address that names none: the first page for a new visitor if `isGreeted`, else the last mode. */
 export function recallPage(site: string, isGreeted: boolean): Page {
   const { hasStarted, mode = 'sandbox' } = openStored(storageKeys.view, site).read('view') ?? {}
   if (isGreeted && hasStarted !== true) return { page: 'intro' }

@@ -87,7 +87,7 @@ export function App() {
 }
 
 /** Stands for a page until its code has arrived. A link keeps one picture until its run is shown. */
-function Loading({ page }: { readonly page: Page }) {
+export function Loading({ page }: { readonly page: Page }) {
   const isOfLink = page.page === 'lesson' ? isLinked(page.name) : hasOwnRun(page)
   if (isOfLink) return <WaitingPage />
   return viewOf(page.page).key !== 'panels' && <p className={styles.loading}>Loading…</p>

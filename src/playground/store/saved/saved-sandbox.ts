@@ -96,7 +96,7 @@ export async function openSavedSandbox(
 
   async function followUser(): Promise<void> {
     const { own, live, branches } = cluster.state()
-    // What a visitor tries in the introduction stays in its copy.
+    // What a visitor tries on the first page stays in its copy.
     if (branches.some(({ id, isWatched }) => id === live && isWatched === true)) return
     actedIn = live
     if (live === own) return

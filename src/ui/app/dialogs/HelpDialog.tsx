@@ -55,7 +55,7 @@ export function HelpDialog({ isOpen, onClose }: DialogState) {
         <ShapeKey />
       </details>
       <button type="button" className="btn" onClick={() => navigate(viewStore, { page: 'intro' })}>
-        Show the introduction again
+        Show the first page again
       </button>
     </Dialog>
   )

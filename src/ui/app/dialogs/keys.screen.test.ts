@@ -189,7 +189,7 @@ describe('keys', () => {
     await sees('[ slower ] faster')
     await sees('C crash or restart the selected server')
     await sees('Ctrl K search for any action or page')
-    await press('Show the introduction again')
+    await press('Show the first page again')
     expect(viewStore.getState().route.page).toBe('intro')
   })
 })

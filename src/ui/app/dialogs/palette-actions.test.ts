@@ -204,7 +204,7 @@ describe('every ability and page is found', () => {
     ['exam', 'The final test'],
     ['print', 'The whole course'],
     ['editor', 'Edit a lesson'],
-    ['tour', 'Introduction'],
+    ['tour', 'First page'],
   ])('“%s” finds %s', (text, label) => {
     expect(words(present, text).join('\n')).toContain(label)
   })

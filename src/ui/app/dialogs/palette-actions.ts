@@ -118,7 +118,7 @@ const searchOnly = {
   wholeCourse: goes('The whole course on one page', { page: 'wholeCourse' }),
   exam: goes('The final test', lessonPage('test')),
   editor: goes('Edit a lesson', { page: 'edit', name: null, step: null }),
-  introduction: goes('Introduction', { page: 'intro' }),
+  introduction: goes('First page', { page: 'intro' }),
   speechOff: shows('Screen reader announcements: off', { speech: 'off' }),
   speechSome: shows('Screen reader announcements: some', { speech: 'milestones' }),
   speechAll: shows('Screen reader announcements: everything', { speech: 'all' }),
@@ -133,7 +133,7 @@ const searchOnlyWords: SearchWords<typeof searchOnly> = {
   wholeCourse: 'print handout',
   exam: 'exam quiz',
   editor: 'editor author',
-  introduction: 'tour welcome',
+  introduction: 'introduction tour welcome',
 }
 
 /** This is not in the table, because every page with keys would then download all lessons. */

@@ -3,13 +3,13 @@ import { leaderOf, serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 
 interface Visit {
-  /** The server that the visitor has asked to crash. The headline names it only while it is down. */
+  /** The server that the visitor has asked to crash. The headline tells of that only while it is down. */
   readonly crashed: ServerId | null
   readonly canCrash: boolean
 }
 
 interface Headline {
-  /** Its two lines. Neither is wider than “Five servers keep one log.”, which fills a phone. */
+  /** Its two lines. Each must fit the width of a phone, or the button below them would move. */
   readonly first: string
   readonly second: string
   /** Whether it tells what the visitor's crash has led to. */
@@ -19,10 +19,11 @@ interface Headline {
 /** The first page's headline. It tells what the ring shows, in words that need no lesson. */
 export function headlineAt(world: World | null, { crashed, canCrash }: Visit): Headline {
   const leader = world === null ? null : leaderOf(world)
-  if (crashed !== null && world?.servers[crashed]?.status === 'down') {
-    const second = leader === null ? leaderless(world) : `${leader} leads now.`
-    return { first: `${crashed} has crashed.`, second, isNews: true }
-  }
+  if (crashed !== null && world?.servers[crashed]?.status === 'down')
+    // The votes take half a second, which is too short for a line of their own.
+    return leader === null
+      ? { first: 'The leader has crashed.', second: 'The others will replace it…', isNews: true }
+      : { first: `The others elected ${leader}.`, second: 'It is the new leader.', isNews: true }
   // A returning visitor's cluster may have another size.
   const [subject, keep, elect] =
     world === null || serversOf(world).length === 5
@@ -31,12 +32,4 @@ export function headlineAt(world: World | null, { crashed, canCrash }: Visit): H
   if (leader === null) return { first: subject, second: `${elect} a leader…`, isNews: false }
   const second = canCrash ? `${leader} leads. Crash it.` : `${leader} leads.`
   return { first: `${subject} ${keep} one log.`, second, isNews: false }
-}
-
-/** Nothing tells the followers of a crash. They wait for the leader's messages until an election timer ends. */
-function leaderless({ servers }: World): string {
-  const isVoting = Object.values(servers).some(
-    ({ server }) => server?.raft.role.type === 'candidate',
-  )
-  return isVoting ? 'The others elect a leader…' : 'The others wait for it…'
 }

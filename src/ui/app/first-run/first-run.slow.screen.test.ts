@@ -1,3 +1,4 @@
+import { createElement } from 'react'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { lastIndex, serverId } from '../../../core/raft/index'
@@ -6,8 +7,10 @@ import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import { navigate } from '../../../playground/store/navigate'
+import { debugPage, lessonPage, parseRoute, type Page } from '../../../route'
+import { Loading } from '../App'
 import { drawn } from '../testing/clock'
-import { controls, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
+import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
 import { all, arrivesAt, find } from '../testing/read-page'
 import { openSlides } from '../testing/slides'
 import { isGreeted, showFirstFrame } from './first-frame'
@@ -69,16 +72,15 @@ const isWaiting = () => darkButton().getAttribute('aria-disabled') === 'true'
 
 async function crashLeader(app: OpenedApp): Promise<void> {
   await app.press('Crash the leader')
-  await sees('S1 has crashed. The others wait for it…')
+  await sees('The leader has crashed. The others will replace it…')
 }
 
 async function replaceLeader(app: OpenedApp): Promise<void> {
   await timeOut(app, 'S2')
-  await sees('S1 has crashed. The others elect a leader…')
   expect([textOf(darkButton()), isWaiting()]).toEqual(['Crash the leader', true])
   const leader = () => leaderOf(worldOf(app))
   await runUntil(app, () => leader() !== null)
-  await sees(`S1 has crashed. ${leader()} leads now.`)
+  await sees(`The others elected ${leader()}. It is the new leader.`)
   await waitFor(() => expect(textOf(darkButton())).toBe('Raft in 15 minutes'))
 }
 
@@ -88,7 +90,7 @@ describe('the first page', () => {
     darkButton().focus()
     await crashLeader(app)
     await replaceLeader(app)
-    await waitFor(() => expect(textOf(find('[data-announcer]'))).toMatch(/S\d leads now/u))
+    await waitFor(() => expect(textOf(find('[data-announcer]'))).toMatch(/elected S\d/u))
     expect([document.activeElement, isWaiting()]).toEqual([darkButton(), false])
     expect([location.hash, ...controls('Raft in 15 minutes')]).toEqual(['#/intro', darkButton()])
     await app.press('Raft in 15 minutes')
@@ -125,7 +127,7 @@ describe('the first page', () => {
     await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
     await timeOut(app, 'S1')
     await runUntil(app, () => ['leader', undefined].includes(roleOf(app, 'S1')))
-    await sees('S1 has crashed')
+    await sees('The leader has crashed')
     await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
     await replaceLeader(app)
     await app.press('Open the sandbox')
@@ -135,7 +137,7 @@ describe('the first page', () => {
   it('also does so when it is left by the header', async () => {
     const { app, before } = await openWithLeader()
     await app.press('Crash the leader')
-    await sees('S1 has crashed')
+    await sees('The leader has crashed')
     await app.press('Check')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
@@ -233,7 +235,7 @@ describe('before the app has arrived', () => {
     showFirstFrame(at(brokenLink))
     const early = [textOf(find('main')), ...places(page)]
     page.remove()
-    let answer = (_: Response): void => {}
+    let answer: (response: Response) => void = () => {}
     vi.spyOn(globalThis, 'fetch').mockReturnValue(new Promise((resolve) => (answer = resolve)))
     await openSlides('#/run?file=./run.raft')
     await waitFor(() => expect(fetch).toHaveBeenCalled())
@@ -254,4 +256,16 @@ describe('before the app has arrived', () => {
     await waitFor(() => expect(all('[data-place]')).toHaveLength(5))
     await waitFor(() => expect(places(document.body)).toEqual(early))
   })
+})
+
+const scenarioLink = '#/scenario?text=cluster%20S1'
+
+it.each<[string, Page, string]>([
+  ['a link', parseRoute(scenarioLink) as Page, 'Opening the run…'],
+  ['its run', debugPage('next', scenarioLink), 'Opening the run…'],
+  ['its lesson', lessonPage(scenarioLink), 'Opening the run…'],
+  ['a lesson of the course', lessonPage('in-15-minutes'), 'Loading…'],
+])('while the code of %s loads, the page says so', async (_, page, text) => {
+  await openApp('#/sandbox', { only: createElement(Loading, { page }) })
+  await sees(text)
 })

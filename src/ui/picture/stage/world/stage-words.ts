@@ -135,7 +135,7 @@ function cutsOf(world: World): string {
 }
 
 /** An election that no candidate can win any more. */
-export interface SplitVote {
+interface SplitVote {
   readonly term: Term
   readonly candidates: readonly ServerId[]
 }
@@ -144,7 +144,7 @@ export interface SplitVote {
  * The split vote of the latest term: several candidates have votes, and none can still reach a majority (§5.2).
  * Null while a candidate can still win, and for a term that had a leader, even if that leader has crashed.
  */
-export function splitVoteIn(world: World): SplitVote | null {
+function splitVoteIn(world: World): SplitVote | null {
   const slots = Object.values(world.servers)
   // A vote that was cast stays cast, even if a disk has lost it since.
   const stateOf = ({ server, disk }: ServerSlot) => server?.raft ?? disk
