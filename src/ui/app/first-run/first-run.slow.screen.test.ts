@@ -134,7 +134,21 @@ describe('the first page', () => {
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
 
-  it('also does so when it is left by the header', async () => {
+  it('stays for a visitor who comes back while it still returns to the own cluster', async () => {
+    const { app } = await openWithLeader()
+    let finish = (): void => {}
+    const returning = vi.spyOn(app.cluster, 'backToOwn')
+    returning.mockReturnValueOnce(new Promise((resolve) => (finish = resolve)))
+    await app.press('Open the sandbox')
+    await waitFor(() => expect(returning).toHaveBeenCalled())
+    navigate(app.viewStore, { page: 'intro' })
+    await sees('Crash the leader')
+    finish()
+    await drawn()
+    expect(app.viewStore.getState().route.page).toBe('intro')
+  })
+
+  it('leaves the visitor’s cluster as it was when it is left by the header', async () => {
     const { app, before } = await openWithLeader()
     await app.press('Crash the leader')
     await sees('The leader has crashed')

@@ -83,10 +83,9 @@ function machineOn(servers: FirstRunCluster, stores: Stores) {
         if (crashed !== null) run(servers.crash(crashed))
       },
       finish: () => {
-        const ended = reported(servers.end(true), stores)
-        void ended.then(() => {
-          if (isOnFirstPage(viewStore.getState())) navigate(viewStore, { page: 'sandbox' })
-        })
+        run(servers.end(true))
+        // The visitor has started a new cluster from the menu.
+        if (isOnFirstPage(viewStore.getState())) navigate(viewStore, { page: 'sandbox' })
       },
     },
   })
