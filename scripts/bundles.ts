@@ -34,7 +34,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   rule: [...sandbox, ...link, 'ui/app/sharing/open-rule-run.ts'],
   file: commonPages.run,
   opened: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
-  whatIf: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
+  whatIf: [...commonPages.run, talk, 'ui/app/sharing/open-saved-page.ts'],
   scenario: [...link, 'ui/app/sharing/open-scenario.ts', 'ui/picture/stage/world/StepMarks.tsx'],
   chaos: [...sandbox, ...link, 'ui/playground/chaos/start-chaos.ts'],
   demos: ['ui/app/demos/DemosPage.tsx'],

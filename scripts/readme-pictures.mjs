@@ -36,7 +36,7 @@ try {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   save('.github/lesson.png', [await createCamera(page).filmUntil(/who could vote for S5/)])
   await talk(page)
-  await why(page)
+  await why(await browser.newPage({ viewport: { width: 1280, height: 720 } }))
 } finally {
   await browser.close()
   await server.close()
@@ -93,7 +93,6 @@ async function talk(page) {
  * @param {Page} page
  */
 async function why(page) {
-  await page.setViewportSize({ width: 1280, height: 720 })
   await page.goto(`${server.resolvedUrls?.local[0]}#/demo/partition?panel=story&by=step`)
   await page.getByRole('button', { name: 'Stop presenting' }).click()
   await page
