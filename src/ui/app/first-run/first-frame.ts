@@ -83,6 +83,8 @@ function arrange(frame: HTMLElement, hasCaptions: boolean): void {
     style.top = `${y - disc / 2}px`
     style.width = style.height = `${disc}px`
   }
+  // The words beside the servers come with the app, which knows their places.
+  for (const caption of frame.querySelectorAll('[data-label]')) caption.remove()
   for (const { a, b } of links) {
     const way = line(a, b)
     for (const path of frame.querySelectorAll(`[data-link="${a}-${b}"] path`))
