@@ -234,6 +234,8 @@ describe('before the app has arrived', () => {
     if (!isShown) return
     expect(all('h1', frame).map(textOf)).toEqual([heading])
     expect(all('[data-server]', frame)).toHaveLength(5)
+    // They would have no places.
+    expect(all('[data-label]', frame)).toEqual([])
   })
 
   it('the text about JavaScript covers the frame only if the app fails to load', () => {
