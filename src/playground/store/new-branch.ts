@@ -1,7 +1,6 @@
 import type { Request } from '../../core/world/request'
 import { hasOwnRun, modeOf } from '../../route'
 import { isPausedRequest } from '../../runtime/cluster/paused'
-import { shareEvents } from '../debug/branches/branch-relations'
 import type { Branch, Debugger } from '../debug/debugger'
 import { addNotice, dismissNotices, type ClusterStore } from './cluster-store'
 import type { ViewStore } from './selection-store'
@@ -38,20 +37,15 @@ function branchWords({ name }: Branch): string {
   return `This is a new branch, ${name}. The run that you left is kept under Branches.`
 }
 
-/** Shows a notice until the servers leave their branch. With `lastsInForks`, they may move among related branches. */
-export function showWhileLive(
-  cluster: Debugger,
-  store: ClusterStore,
-  text: string,
-  { lastsInForks = false } = {},
-): void {
+/** Shows a notice until the servers leave their branch. */
+export function showWhileLive(cluster: Debugger, store: ClusterStore, text: string): void {
   const { live: id } = cluster.state()
   const remove = () => dismissNotices(store, (notice) => notice.text === text)
   // Several requests may have begun the same branch.
   remove()
   addNotice(store, text, 'info')
   const unsubscribe = cluster.watch((state) => {
-    if (state.live === id || (lastsInForks && shareEvents(state, state.live, id))) return
+    if (state.live === id) return
     unsubscribe()
     remove()
   })

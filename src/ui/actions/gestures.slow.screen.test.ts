@@ -101,6 +101,11 @@ describe('Split the vote', () => {
     expect(split().whyNot).toBe('Switch pre-vote off first.')
   })
 
+  it('is not offered with a stickiness that stays, because the voters would refuse', async () => {
+    const { split } = await openClass(5, 1, { sticky: true })
+    expect(split().whyNot).toBe('Switch leader stickiness off first.')
+  })
+
   it('takes three candidates while five run and none leads', async () => {
     const { send, leader, perform, split, run, story } = await openClass()
     await send({ type: 'crash', server: leader, fault: null }, { type: 'restart', server: leader })
