@@ -50,9 +50,9 @@ it('the reference lists every option and rule as the tables have them', async ()
       .filter((name) => ruleWords[name].group === group)
       .map((name) => {
         const { text, section, protects } = ruleWords[name]
-        return [`\`${name}\``, text, section, protects]
+        return [`\`${name}\``, `${text} (${section})`, protects]
       })
-    return [`## Rules for ${group}`, table(['Name', 'Rule', 'Source', 'Protects'], rows)]
+    return [`## Rules for ${group}`, table(['Name', 'Rule', 'Protects'], rows)]
   })
   const [introduction] = readFileSync(page, 'utf8').split(marker)
   const parts = [

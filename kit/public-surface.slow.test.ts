@@ -87,6 +87,28 @@ describe('the command line', () => {
     expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(flags))
   })
 
+  it.each([
+    ['serve', '--port', 'default: "4173"'],
+    ['serve', '--host', 'default: "localhost"'],
+    ['fuzz', '--seeds', 'default: 1..1000'],
+    ['fuzz', '--fuzzer', 'choices: "timed", "clockless"'],
+    ['fuzz', '--out', 'default: "node_modules/.cache/fuzz"'],
+    ['test', '--nodes', 'default: "5"'],
+    ['test', '--time', 'default: 30'],
+    ['test', '--faults', 'duplicate, restart (default: "reorder,loss,partition,pause"'],
+    ['test', '--timeout', 'default: "30"'],
+    ['test', '--out', 'default: "raft-runs"'],
+    ['simulate', '--stage', 'choices: "1", "2", "3", "4", default: "4"'],
+    ['simulate', '--seeds', 'default: "1..500"'],
+    ['lin-kv', '--election-timeout', 'default: "150"'],
+    ['lin-kv', '--heartbeat-interval', 'default: "50"'],
+    ['lin-kv', '--request-timeout', 'default: "6000"'],
+  ])('%s %s keeps its values', async (command, flag, values) => {
+    const options = (await cli(command, '--help')).stdout.split(/\n {2}(?=-)/)
+    const help = options.find((option) => option.startsWith(`${flag} `))
+    expect(help?.replaceAll(/\s+/g, ' ')).toContain(values)
+  })
+
   it('keeps its exit codes', async () => {
     expect((await cli('help')).exitCode).toBe(0)
     expect((await cli('run', file('red.raft', 'cluster S1\nexpect S1.term=7'))).exitCode).toBe(1)

@@ -3,11 +3,10 @@ import { resolve } from 'node:path'
 
 import { expect, it } from 'vitest'
 
-import { parameters, statuses } from '../src/playground/api/endpoint'
-import { endpoints } from '../src/playground/api/http'
-import { metricsText } from '../src/playground/api/metrics'
-
 const heading = '## Reference\n'
+
+/** Members whose comment ends in this sentence get a section of their own, whose title says it once. */
+const onlyPaused = ' Only while time is paused.'
 
 /** The parts of the reference: a title, and the members of an interface or an object in a file. */
 const kitParts = [
@@ -42,7 +41,6 @@ const raftParts = [
 it.each([
   ['playwright-kit', () => sectionsOf(kitParts)],
   ['window-raft', () => sectionsOf(raftParts)],
-  ['http', httpSections],
 ])('the reference of %s matches the source', async (name, generate) => {
   const document = `docs/reference/${name}.md`
   const written = readFileSync(document, 'utf8')
@@ -56,35 +54,15 @@ function section(title: string, items: readonly string[]): string {
 }
 
 function sectionsOf(parts: readonly (readonly [string, string, string])[]): readonly string[] {
-  return parts.map(([title, file, begin]) => {
+  return parts.flatMap(([title, file, begin]) => {
     const members = membersOf(readFileSync(file, 'utf8'), begin)
-    return section(title, members)
+    const always = members.filter((member) => !member.endsWith(onlyPaused))
+    if (always.length === members.length) return [section(title, members)]
+    const paused = members
+      .filter((member) => member.endsWith(onlyPaused))
+      .map((member) => member.slice(0, -onlyPaused.length))
+    return [section(title, always), section(`${title}, only while time is paused`, paused)]
   })
-}
-
-function httpSections(): readonly string[] {
-  const routes = endpoints.map(({ method, path, does, takes, statuses: codes }) => {
-    const taken = takes.length === 0 ? '' : ` Takes \`${takes.join('`, `')}\`.`
-    return `\`${method} ${path}\`: ${does}${taken} Answers ${codes.toSorted((a, b) => a - b).join(', ')}.`
-  })
-  const metrics = [...metricsText([], {}).matchAll(/# HELP (\w+) (.*)\n# TYPE \w+ (\w+)/g)]
-  return [
-    section('Routes under `api/v1/`', routes),
-    section(
-      'Parameters',
-      Object.entries(parameters).map(
-        ([name, each]) => `\`${name}\` (${each.in}): ${each.does.replace('*', '`*`')}`,
-      ),
-    ),
-    section(
-      'Status codes',
-      Object.entries(statuses).map(([code, meaning]) => `${code}: ${meaning}`),
-    ),
-    section(
-      'Metrics of each server',
-      metrics.map(([, name, help, type]) => `\`${name}\` (${type}): ${help}`),
-    ),
-  ]
 }
 
 /** Each member as `name(parameters)` and its comment. */

@@ -21,11 +21,23 @@ const reference = ['traces', 'verdicts', 'mappings']
   .map((page) => readFileSync(new URL(`../../docs/reference/${page}.md`, import.meta.url), 'utf8'))
   .join('\n')
 
-it('prints the finding as the reference shows it, and exits with 1', async () => {
+it('prints the finding with its proof, and exits with 1', async () => {
   const path = file('votes.jsonl', Buffer.from(`\ufeff${twoVotes.text()}`, 'utf16le'))
   const { exitCode, stdout } = await cli('judge', path)
   expect(exitCode).toBe(1)
-  expect(reference).toContain(`\`\`\`\n${stdout}\n\`\`\``)
+  expect(stdout).toMatchInlineSnapshot(`
+    "Forbidden at line 12: b votes for c in term 1, after voting for a.
+
+    Rule two-votes (§5.2): A server votes for at most one candidate in a term.
+    Proof:
+      line  4: b votes for a in term 1.
+    Usual cause: votedFor is cleared although the term stays the same, for example when a candidate steps down. Or it is not saved before the reply, or not set when the server stands.
+    Lesson: #/learn/lost-vote in the playground
+
+    Read: 13 lines, 6 Raft messages, 3 servers, 1 term with a leader.
+    Not applied (no reply has a matchIndex): acks-too-much.
+    Not applied (the trace has no apply lines): applies-out-of-order, applies-differently."
+  `)
   expect(JSON.parse((await cli('judge', '--json', path)).stdout)).toMatchObject({
     result: 'forbidden',
     rule: 'two-votes',

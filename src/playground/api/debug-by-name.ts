@@ -38,8 +38,8 @@ export interface DebugByName {
    * `previousSubstep`), by an event (`next`,
    * `previous`), by a change of role or a commit (`nextMilestone`, `previousMilestone`), or to its `start` or `end`.
    * At the end of the live branch, `next` makes one event happen, and `nextStep` runs on until the story has a new
-   * step, for at most four election timeouts. A move by event passes over bookkeeping that follows at once, such as a
-   * state's hash, so the event number may rise by more than one. Unlike the screen, it stops at pauses and at disk writes that took time.
+   * step, for at most four election timeouts. A move by event passes over bookkeeping, so the event number may rise
+   * by more than one. It stops at pauses and at disk writes that took time.
    */
   move(to: AnyMove): Promise<void>
   /**

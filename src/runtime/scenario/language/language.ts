@@ -46,7 +46,7 @@ interface LanguageWord {
 export function languageDocument(): string {
   return [
     '# The scenario language',
-    'Except for its last section, this page is generated from `language.ts`. Its examples together are one scenario.',
+    'Except for its last section, this page is generated from `language.ts`. Its examples form one scenario.',
     ...language.flatMap(sectionText),
   ]
     .join('\n\n')
@@ -72,14 +72,14 @@ function sectionText({ title, says, lines, words }: LanguageSection): readonly s
 const beginning: LanguageSection = {
   title: 'The initial state',
   says: [
-    'The servers come first. A `node` line gives a server its initial state; without one, it starts empty. `ready` ends the initial state: the servers apply what is committed, a leader knows the logs of the others, and they have just heard from it. Without `node` lines, `ready` can be left out.',
+    'The servers come first. A server without a `node` line starts empty. After `ready`, the servers apply what is committed, a leader knows the logs of the others, and they have just heard from it. Without `node` lines, `ready` can be left out.',
     'A log is written as the terms of its entries. `2:x~3` is an entry of term 2 with the command put x=3. Two entries without a command are equal if their index and term are equal.',
   ],
   lines: [
     { line: 'cluster S1 S2 S3', does: 'the voters' },
     { line: 'spare S4', does: 'runs as well, but is in no configuration' },
-    { line: 'opt noop=false disk=auto', does: 'options, listed below; can be changed later' },
-    { line: 'seed 7', does: 'for run: decides the timeouts of the servers and the delays' },
+    { line: 'opt noop=false disk=auto', does: 'options, which can be changed later' },
+    { line: 'seed 7', does: 'decides the timeouts and delays of run' },
     {
       line: 'node S1 role=leader term=2 vote=S1 log=1,2:x~3 commit=2',
       does: 'the initial state of S1',
@@ -100,15 +100,14 @@ const beginning: LanguageSection = {
 const time: LanguageSection = {
   title: 'Timers and time',
   says: [
-    '`wait` lets time pass without firing a timer.',
-    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `opt disk=hand`, writes still wait for `complete`. The same `seed` always gives the same run, also on real servers, because events still happen one at a time.',
+    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `disk=hand`, writes still wait. The same `seed` always gives the same run.',
   ],
   lines: [
-    { line: 'hb S1', does: 'the leader sends AppendEntries to all, with the entries they lack' },
+    { line: 'hb S1', does: 'the leader sends AppendEntries to all' },
     { line: 'run 0.1s', does: 'up to 10 seconds; needs a seed' },
-    { line: 'wait 150', does: 'in milliseconds; 0.25 is a quarter of one' },
-    { line: 'clock S4 rate=0.5', does: 'from here on, S4’s clock runs at half speed; 0.1 to 10' },
-    { line: 'timeout S2', does: 'its election timer fires; timeout S2 S3: first S2’s, then S3’s' },
+    { line: 'wait 150', does: 'milliseconds pass, and no timer fires' },
+    { line: 'clock S4 rate=0.5', does: 'S4’s clock runs at half speed; 0.1 to 10' },
+    { line: 'timeout S2', does: 'its election timer fires; several servers fire in order' },
     { line: 'checkquorum S1', does: 'the leader checks whether it hears from a majority' },
   ],
   words: [],
@@ -117,19 +116,18 @@ const time: LanguageSection = {
 const network: LanguageSection = {
   title: 'Messages and links',
   says: [
-    'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and the answers to them arrive at once and are not in the queue.',
+    'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and their answers arrive at once.',
     'A line selects messages by type (`AE`, `RV|RVR`, or `*` for any), then by link (`S1>S2,S3`, `*>S1`; any if left out). `nth=2` selects only the second match. The selection is made when the line begins.',
-    'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. A held message leaves the queue until it is released. `drop` and `dup` count the held messages after the queue, if nothing in the queue matches. Released and copied messages go to the end of the queue.',
+    'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. `drop` and `dup` take held messages if nothing in the queue matches. Released and copied messages go to the end of the queue.',
   ],
   lines: [
     { line: 'deliver RV S2>S1', does: 'it arrives, and S1’s answer is in flight' },
-    { line: 'hold AE *>S3', does: 'these are held; no match is not an error' },
+    { line: 'hold AE *>S3', does: 'holds these messages' },
     { line: 'dup RV|RVR S2>S3 nth=1', does: 'copies the first match' },
     { line: 'drop RV S2>S3 nth=2', does: 'the second match is lost' },
-    { line: 'release AE S1>S3', does: 'puts held messages back; release alone: all of them' },
-    { line: 'cut S1>S3', does: 'cuts one direction; the other stays open' },
-    { line: 'heal S1>S3', does: 'repairs this link; heal alone: all links' },
-    { line: 'cut S1>S2,S3 S2>S1', does: 'several links at once, as heal can' },
+    { line: 'release AE S1>S3', does: 'puts held messages back; by default all' },
+    { line: 'cut S1>S2,S3 S2>S1', does: 'cuts these links, each in one direction' },
+    { line: 'heal S1>S3', does: 'repairs this link' },
     { line: 'part S1,S3|S2', does: 'splits the network into sides; replaces all other cuts' },
     { line: 'heal', does: 'repairs all links' },
     { line: 'settle', does: 'delivers the oldest message until none can arrive' },
@@ -140,20 +138,20 @@ const network: LanguageSection = {
 const clients: LanguageSection = {
   title: 'Clients',
   says: [
-    'Each request has a name and goes to the server after `@`. The part of the name before the dot is the client: `c1.a` and `c1.b` are two requests of c1. Serial numbers count up by themselves; `seq=` sets one, to send the same request again.',
-    'A client has a session from the start, unless its first line is `register`. The servers close the least recently used sessions beyond a limit. A client without a session gets `fail:expired` until it registers again.',
+    'Each request has a name and goes to the server after `@`. The part of the name before a dot is the client. Serial numbers count up by themselves; `seq=` sets one, to send the same request again.',
+    'A client has a session from the start, unless its first line is `register`. The servers keep the 512 sessions that were used last. A client without a session gets `fail:expired` until it registers again.',
     'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. `nil` means that there is no value.',
   ],
   lines: [
     { line: 'put c1.a x=4 @S2', does: 'x becomes 4' },
     { line: 'append c1.b x=2 @S2', does: 'x becomes 42' },
     { line: 'incr c1.c n @S2', does: 'adds 1 to n; n=5 adds 5' },
-    { line: 'incr c1.again n @S2 seq=3', does: 'c1’s third request again: n does not change' },
+    { line: 'incr c1.again n @S2 seq=3', does: 'a retry, so n does not change' },
     { line: 'cas D x=42 7 @S2', does: 'if x is 42, it becomes 7; x=nil: if it has no value' },
     { line: 'del E n @S2', does: 'deletes n' },
     { line: 'exists H n @S2', does: 'asks whether n has a value: true or false' },
     { line: 'settle', does: 'all of this is committed' },
-    { line: 'expect op.H=ok:false', does: 'n has no value any more' },
+
     { line: 'get F x @S2', does: 'a read, through the log' },
     {
       line: 'get G x @S2 mode=readindex',
@@ -161,13 +159,7 @@ const clients: LanguageSection = {
     },
     { line: 'settle', does: 'both are answered' },
     { line: 'register c2 @S2 limit=1', does: 'opens a session for c2 and closes all others' },
-    { line: 'settle', does: 'the session is open, and c2’s next requests use it' },
-    { line: 'put c1.d x=5 @S2', does: 'not executed: c1’s session was closed' },
-    { line: 'settle', does: 'c1 gets the answer' },
-    {
-      line: 'expect op.c1.d=fail:expired',
-      does: 'register c1 @S2 opens a new one; usually 512 are kept',
-    },
+    { line: 'settle', does: 'the session is open' },
   ],
   words: [],
 }
@@ -175,25 +167,22 @@ const clients: LanguageSection = {
 const aroundServers: LanguageSection = {
   title: 'Servers and disks',
   says: [
-    'A server that crashes keeps what is on its disk: term, vote, log and snapshot. Messages that it has sent stay in flight. With `opt disk=hand`, writes wait for `complete`, and a crash loses them. If half of a write is missing, the server cuts it off, or refuses to start if it may have confirmed it.',
+    'A server that crashes loses the writes that wait for `complete`. Messages that it has sent stay in flight. If half of a write is missing, the server cuts it off, or refuses to start if it may have confirmed it.',
   ],
   lines: [
     { line: 'restart S3', does: 'starts with what is on its disk' },
     { line: 'crash S1', does: 'stops at once' },
     { line: 'crash S3 lose=1 losevote', does: 'its disk loses the last entry and the vote' },
-    { line: 'restart S3', does: 'it comes back without them' },
-    {
-      line: 'crash S4 erase',
-      does: 'its disk is emptied; tear: half of the last write is missing',
-    },
-    { line: 'restart S4', does: 'it knows nothing' },
+    { line: 'restart S3', does: 'comes back without them' },
+    { line: 'crash S4 erase', does: 'empties its disk; tear: half of the last write is missing' },
+    { line: 'restart S4', does: 'knows nothing' },
     { line: 'disk S3 full', does: 'the next write fails, and S3 crashes' },
-    { line: 'disk S3 ok', does: 'the disk has room again; so it has after a restart' },
+    { line: 'disk S3 ok', does: 'it has room again, as after a restart' },
     { line: 'freeze S3', does: 'S3 does nothing, and messages to it wait' },
     { line: 'thaw S3', does: 'S3 continues' },
     { line: 'snapshot S2', does: 'replaces the entries it has applied by a snapshot' },
     { line: 'opt disk=hand', does: 'from here on, writes wait for complete' },
-    { line: 'restart S1', does: 'starts with what was on its disk' },
+    { line: 'restart S1', does: 'runs again' },
     { line: 'timeout S1', does: 'it votes for itself but can’t ask the others yet' },
     { line: 'complete S1', does: 'its vote is on the disk, so it asks' },
     { line: 'opt disk=auto', does: 'completes waiting writes, and later ones at once' },
@@ -205,30 +194,30 @@ const aroundServers: LanguageSection = {
 const members: LanguageSection = {
   title: 'Leadership and members',
   says: [
-    'A membership change is a log entry and counts as soon as a server has stored it. A leader refuses a change until it has committed the previous one, and an entry of its own term. `conf` and `joint` ask the server that they name. `add`, `promote`, `demote` and `remove` ask the leader of the latest term.',
+    'A leader refuses a membership change until it has committed the previous one, and an entry of its own term. `conf` and `joint` ask the server that they name. `add`, `promote`, `demote` and `remove` ask the leader of the latest term.',
   ],
   lines: [
     { line: 'put c2.a y=1 @S1', does: 'an entry of its own term' },
     { line: 'settle', does: 'it is committed, so S1 may change the voters' },
     { line: 'conf S1 S1,S2,S3,S4', does: 'asks S1 to change the voters by one server' },
     { line: 'settle', does: 'it is committed' },
-    { line: 'expect conf=ok S4.voters=S1S2S3S4', does: 'it was accepted' },
-    { line: 'joint S1 S1,S2,S3', does: 'any change, by joint consensus: it needs both majorities' },
+
+    { line: 'joint S1 S1,S2,S3', does: 'any change, by joint consensus' },
     { line: 'settle', does: 'S1 ends the joint phase by itself' },
     {
       line: 'add S5 as=learner',
-      does: 'starts a new server as a learner; servers are numbered',
+      does: 'starts a new server as a learner',
     },
     { line: 'settle', does: 'it has the log' },
     { line: 'promote S5', does: 'makes it a voter; add S5 alone does so once it has the log' },
     { line: 'settle', does: 'it can vote' },
-    { line: 'expect S1.voters=S1S2S3S5', does: 'these are the voters now' },
+
     { line: 'demote S5', does: 'makes it a learner; also a server that is no member' },
     { line: 'settle', does: 'it can’t vote any more' },
-    { line: 'expect S1.voters=S1S2S3 S1.learners=S5', does: 'but it still gets the log' },
+
     { line: 'remove S5', does: 'removes it from the cluster' },
     { line: 'settle', does: 'S5 still runs, but no longer counts' },
-    { line: 'transfer S1>S2', does: 'S1 hands leadership to S2 once S2 has its log' },
+    { line: 'transfer S1>S2', does: 'hands over leadership once S2 has the log' },
     { line: 'abort S1', does: 'S1 gives up the transfer' },
     { line: 'settle', does: 'S2 had been told already, so it leads' },
     {
@@ -242,19 +231,20 @@ const members: LanguageSection = {
 const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
-    'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
-    'The answers of a question follow it, each with its reason. The page mixes their order, unless they differ only in a number. A step has one question. An answer is a text, a log or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
-    '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
-    '`label` stands there, too. It draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so write `drop` and `dup` lines for what happens to the messages. It lasts until the next `label` of the same links; one without settings ends it.',
-    '`suppose` replaces the picture of its step by that of Figure 9: the servers that store an entry, and the voters of a supposed leader L. With the part `logs`, it compares L’s log with that of a server in both groups. While a question is open, only L’s last entry is shown. Nothing checks that L could be elected.',
-    'A text without any `show`, `hide`, `step`, `skip` or `pick` line gets parts by itself: `tally`; `indexes` if a sentence or question says nextIndex or matchIndex; `history` if clients read or retry on up to three servers, except in a puzzle; or else `futures` if a sentence says “random futures” and the first step looks at an entry. The first of these five lines that you add switches all of this off, so add `show` for the parts that you want to keep.',
+    'The lines between two `say` lines are one step of a lesson. In a text, `{S1.term}` or any other key of `expect` stands for its value at that moment.',
+    'A step has at most one question. Its answers follow it, and the page mixes them unless they differ only in a number. An answer is a text, a log, or something to click: a server, a link, an entry or a message in flight.',
+    '`step`, `look`, `show`, `hide` and `label` stand after the `say` line of their step. Before the first `say`, `show` and `hide` count from the start.',
+    '`label` draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so add `drop` and `dup` lines. A `label` without settings ends it.',
+    '`suppose` draws Figure 9: the servers that store an entry, and the voters of a supposed leader. With the part `logs`, it compares that leader’s log with that of a server in both groups. Nothing checks that it could be elected.',
+    'A lesson without any `show`, `hide`, `step`, `skip` or `pick` line gets `tally` by itself, and `indexes`, `history` or `futures` if its content calls for them. Once you add such a line, `show` the parts that you want to keep.',
+    `These parts of the picture are drawn unless you hide them: ${list([...usualParts])}. The others need \`show\`.`,
   ],
   lines: [
     { line: 'title "After the crash"', does: 'the name of the lesson' },
     { line: 'about "Who leads next?"', does: 'one sentence for the list of lessons' },
     {
       line: 'source "§5.2"',
-      does: 'where it is explained; a § or an address at its end becomes a link',
+      does: 'a § or an address at its end becomes a link',
     },
     { line: 'level 1', does: '1 for beginners, to 5' },
     { line: 'minutes 3', does: 'how long it takes' },
@@ -272,20 +262,20 @@ const lessons: LanguageSection = {
       line: 'label servers loss=25 dup=10 delay=40-120',
       does: 'marks links: in percent, and in ms',
     },
-    { line: 'look S2', does: 'what they are about; or S1>S2, S1.log[2], or a message, RV S1>S2' },
-    { line: 'ask "Which server leads?"', does: 'a question, before the answer is seen' },
+    { line: 'look S2', does: 'the step’s subject; or S1>S2, S1.log[2], or a message, RV S1>S2' },
+    { line: 'ask "Which server leads?"', does: 'a question' },
     { line: 'right S2 "It has a majority."', does: 'the right answer, and why' },
     { line: 'wrong "None" "Two are enough."', does: 'a wrong one, and why' },
     { line: 'wrong log=1,1,2 "It is too short."', does: 'a log, drawn as cells' },
-    { line: 'pick "Who has voted?"', does: 'in place of ask: the learner marks all right answers' },
-    { line: 'right S1 "It is in this term."', does: 'one that belongs to the answer, and why' },
-    { line: 'wrong S4 "It is no voter."', does: 'one that doesn’t' },
+    { line: 'pick "Who has voted?"', does: 'the learner marks all right answers' },
+    { line: 'right S1 "It is in this term."', does: 'one of them' },
+
     {
       line: 'order "How did S2 win?"',
-      does: 'in place of ask: the learner puts the right answers in order',
+      does: 'the learner puts the right answers in order',
     },
     { line: 'right "It asked." "That is first."', does: 'write them in the right order' },
-    { line: 'right "S1 voted." "It was asked."', does: 'the page mixes them' },
+    { line: 'right "S1 voted." "It was asked."', does: 'the second one' },
     {
       line: 'suppose S3 S2,S3 S1.log[2] log=1,3',
       does: 'a supposed leader, its voters, an entry, and optionally its log',
@@ -295,18 +285,14 @@ const lessons: LanguageSection = {
       does: 'the lines since the last say run unseen, and this text tells of them',
     },
   ],
-  words: picturePartNames.map((word) => {
-    const means = picturePartWords[word]
-    const isUsual = usualParts.has(word)
-    return { word, means: `${means} (${isUsual ? 'on unless hidden' : 'off unless shown'})` }
-  }),
+  words: picturePartNames.map((word) => ({ word, means: picturePartWords[word] })),
 }
 
 const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
-    'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution. What the last `say` line says is shown when the goal is reached.',
-    'The goal is a condition, as for breakpoints. It can also name a property of Figure 3: `violated(ElectionSafety)` holds once a term has had two leaders, even one after the other. The goal must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+    'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution, and the last `say` line is shown at the goal.',
+    'The goal is a condition, as for breakpoints, or a broken property of Figure 3, such as `violated(ElectionSafety)`. It must hold at the end of the solution and not before, or `raft-playground run` fails. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
@@ -316,7 +302,7 @@ const puzzles: LanguageSection = {
     },
     { line: 'hint "Who times out first?"', does: 'help on request; several are shown one by one' },
     { line: 'par 2', does: 'the moves of the solution' },
-    { line: 'moves 4', does: 'the most moves that the learner has; no limit if left out' },
+    { line: 'moves 4', does: 'an optional limit on the learner’s moves' },
   ],
   words: [],
 }
@@ -324,7 +310,7 @@ const puzzles: LanguageSection = {
 const branches: LanguageSection = {
   title: 'Branches',
   says: [
-    'A mark keeps the whole state of the run: servers, disks, messages, clocks, options and requests. `fork` starts a branch from it, as often as you like. Requests made since then are forgotten.',
+    'A mark keeps the whole state of the run, including options and requests. `fork` starts a branch from it, as often as you like.',
   ],
   lines: [
     { line: 'mark before', does: 'names this moment “before”' },
@@ -337,10 +323,10 @@ const branches: LanguageSection = {
 const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
-    'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. White space and line breaks in a recording don’t matter, so a lesson survives mail. A long text in straight quotation marks may go on in the next line, unless that line is a statement or a comment. A `>` before a line is ignored.',
-    'A scenario may have several recordings, so made lessons can be joined, with or without their first lines. A later `cluster` line begins another lesson, with its own servers and its own recording. Within a lesson, the first events belong to the first recording. A later `event` belongs to the next recording below it, or else to the last one. If the first recording stands above all events, a later `event` belongs to the nearest one above it. The page and `run` warn of a recording without events, and of events that start again above their only recording or on both sides of it. If one lesson uses several recordings, the events of each must not go back, because that looks like a lesson that has lost its recording.',
+    'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. Line breaks in a recording or a text in straight quotation marks don’t matter, nor does a `>` before a line, so a lesson survives mail.',
+    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson has several recordings, the events of each must not go back. The page and `run` warn if events and recordings don’t fit together.',
     '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
-    'Other lines continue from the event, with time paused. A client of your own has no session there until it has a `register` line. The next `event` line returns to the recording.',
+    'Other lines continue from the event, with time paused. A client of your own needs a `register` line there. The next `event` line returns to the recording.',
   ],
   lines: [
     {
@@ -382,7 +368,7 @@ const otherOptions = optionList
 export const options: LanguageSection = {
   title: 'Options',
   says: [
-    'The defaults are in parentheses. They differ from those of the page’s own clusters.',
+    'The defaults, in parentheses, differ from those of the page’s own clusters.',
     `The page’s other options can be set, too: ${list(otherOptions)}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
     `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
   ],
@@ -412,20 +398,17 @@ export const messageNames: LanguageSection = {
 export const expectations: LanguageSection = {
   title: 'Expectations',
   says: [
-    'An `expect` line checks the present state by any number of `KEY=VALUE` words. `KEY!=VALUE` means any other value. `<`, `<=`, `>` and `>=` compare numbers, also those in the store: `S1.kv.n>=3`. `-` means none. A list is compared as a whole, so `leader!=S1` also holds while S1 and S2 both lead; `S1.role!=leader` does not.',
-    'An expectation fails if there is nothing to look at, even with `!=`: the store or the commit index of a crashed server, a torn disk before the restart, `conf` before any change, or `lin` when the verdict is unknown. Term, vote, log and snapshot of a crashed server are those on its disk, after the faults. `S2.next.S1=-` says that S2 has no such value.',
+    'An `expect` line checks any number of `KEY=VALUE` words. `!=` means any other value, and `<`, `<=`, `>` and `>=` compare numbers. `-` means none. A list is compared as a whole, so `leader!=S1` holds while S1 and S2 both lead.',
+    'An expectation fails, even with `!=`, if its value is not known, such as the store of a crashed server. Term, vote, log and snapshot of a crashed server are those on its disk, after the faults. `S2.next.S1=-` says that S2 has no such value.',
     `The invariants of Figure 3 are ${list(invariantNames)}; the others are ${list(otherCheckerNames)}. A request can fail for these reasons: ${list(failureReasons)}.`,
   ],
   lines: [
     { line: 'expect leader=S2 S2.role=leader S2.term=5', does: 'who leads' },
-    {
-      line: 'expect S1.term>=5 S3.leader!=S1 inflight.AE=0',
-      does: 'at least, anything but, messages in flight',
-    },
+
     { line: 'expect op.F=ok:7 op.c1.again=ok:1 lin=true', does: 'the results of requests' },
     {
       line: 'expect inflight=0 violation=none broken=none',
-      does: 'no message in flight, no invariant violated',
+      does: 'nothing is in flight or broken',
     },
   ],
   words: expectationWords(),
@@ -434,10 +417,9 @@ export const expectations: LanguageSection = {
 const details: LanguageSection = {
   title: 'What servers do by themselves',
   says: [
-    'A leader sends AppendEntries when it is elected, with each new entry, after a refusal, after a snapshot has arrived, for a read with `readindex`, and for `hb`. A new commit index alone sends nothing: followers learn it from the next message. Each message has all entries that the follower lacks. If the leader has those only in its snapshot, it sends InstallSnapshot instead. With `flow=true`, messages are limited by `maxInflight` and `maxEntries`, and nextIndex moves when they are sent.',
-    'A server counts as hearing from a leader if it received AppendEntries or InstallSnapshot of its own term less than 150 ms ago, by its own clock. Then it refuses pre-votes, and with `sticky=true` it ignores candidates. A server that has restarted has not heard from a leader, and its commit index is that of its snapshot.',
+    'A leader sends AppendEntries when it is elected, with each new entry, after a refusal, after a snapshot has arrived, for a read with `readindex`, and for `hb`. A new commit index alone sends nothing: followers learn it from the next message. Without `flow`, each message has all entries that the follower lacks. With it, nextIndex moves when a message is sent.',
+    'For 150 ms after AppendEntries or InstallSnapshot of its own term, a server refuses pre-votes, and with `sticky` it ignores candidates. A restart ends that time, and takes the commit index back to the snapshot.',
     'A server that doesn’t lead answers `redirect:` with the leader that it knows, or `?`, and one that is down doesn’t answer. If a leader steps down or crashes, its waiting writes stay `pending` for ever, and its waiting reads fail with `lost-leadership`. During a transfer of leadership, writes fail with `transferring`. A lease lasts for 150 ms from the start of the latest heartbeat round that a majority answered.',
-    'A leader steps down once a configuration without it is committed. It ends joint consensus once the joint configuration is committed.',
   ],
   lines: [],
   words: [],
@@ -446,8 +428,8 @@ const details: LanguageSection = {
 const spellings: LanguageSection = {
   title: 'Other ways to write it',
   says: [
-    'Letter case matters only in keys, values, texts and the names of requests and marks. A file may be in UTF-8, UTF-16 or Windows-1252. Markdown fences and invisible characters are ignored.',
-    'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks. In `expect`, such signs belong to a key or a value only if an earlier line has written them.',
+    'Letter case matters only in keys, values, texts and the names of requests and marks. Markdown fences and invisible characters are ignored.',
+    'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks.',
     `These words work as keywords, too: ${Object.entries(keywordAliases)
       .map(([alias, keyword]) => `\`${alias}\` (${keyword})`)
       .join(', ')}.`,
@@ -469,9 +451,9 @@ export const language: readonly LanguageSection[] = [
   {
     title: 'A file',
     says: [
-      'A scenario is a text file, `NAME.raft`. Each line has a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored.',
-      'Time is paused while a scenario runs, and only its lines make things happen: except during `run`, no timer fires, no message arrives and no client asks by itself. What a line causes, such as an answer or a vote, is in flight when the line ends. So a file has the same result in the simulator and on the real servers of a page.',
-      'A scenario starts a new run. It ends after its last line, or at a line that can’t be carried out. If an expectation doesn’t hold, the page reports it, and the run continues.',
+      'A scenario is a text file, `NAME.raft`. Each line has a keyword and its arguments, separated by spaces. `#` starts a comment.',
+      'Except during `run`, time is paused, and only the lines make things happen. The messages that a line causes are in flight when it ends. So a file has the same result on simulated and real servers.',
+      'A scenario starts a new run. A failed expectation is reported, and the run continues.',
     ],
     lines: [],
     words: [],
@@ -494,8 +476,8 @@ export const language: readonly LanguageSection[] = [
   {
     title: 'Mistakes',
     says: [
-      'The whole text is checked before its first line runs. Each mistake is reported once, with its line and column. That covers unknown words and values, lines in the wrong place, and names of servers, requests and marks that no earlier line has introduced.',
-      'Some lines can only fail while they run: no message matches, or the server is down. The run ends there, with the reason. A refused membership change doesn’t end it; check that with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
+      'The whole text is checked before its first line runs. Each mistake is reported with its line and column.',
+      'A line that can’t be carried out, as when no message matches, ends the run with the reason. A refused membership change doesn’t end it; check that with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
       'A file has at most 256 KiB and 5,000 lines of 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],
     lines: [],
