@@ -69,6 +69,11 @@ type NoteKind = keyof typeof noteTexts
  * `failed`. One with another error, or without an answer, has an unknown outcome. Unlike
  * Maelstrom, this also keeps what errors 20 and 22 say about the key's value. What it can't read
  * goes to `unread` and `unreadAnswer`.
+ *
+ * Copies of a request have one `msg_id`. Together they may take effect once, and once more for each copy that is sent
+ * after an error with an unknown outcome. A second `recv` adds no effect. Errors 20 and 22 are results for all copies
+ * so far. Any other refusal rules out only the copy that it answers. A write that a proxy passes on counts once.
+ * Other unclear cases get an unknown outcome and a note.
  */
 export class MaelstromHistory {
   /** The line of the first successful write or swap whose request is not in the trace. */
