@@ -5,8 +5,8 @@ import { storyOf } from '../../../playground/story/story'
 import { playbacks } from '../../actions/playback/playbacks'
 import { openApp, waitFor } from '../testing/open-app'
 
-it('a demo that plays by itself ends with the sentence of its last step', async () => {
-  const app = await openApp('#/demo/split-vote')
+it('the whole run of a demo that plays by itself ends with the sentence of its last step', async () => {
+  const app = await openApp('#/demo/split-vote?panel=story')
   await waitFor(() => expect(app.cluster.state().moment).not.toBeNull())
   const isReplaying = () => playbacks.get(app.clusterStore)?.getState().isReplaying
   const last = storyOf(shownBranch(app.cluster.state()).timeline).at(-1) ?? expect.unreachable()

@@ -310,10 +310,7 @@ right "Lead" "It needs votes."`)
     await app.press('Try it yourself')
     await arrivesAt(/^#\/scenario\?text=.*&try=/u)
     expect(titleOfRun(location.hash)).toBe('Two questions')
-    expect(noticesOf(app)[0]).toBe(
-      'Your turn. Send “put x=7”, then restart S3. When does its log get the write?',
-    )
-    await waitFor(() => expect(app.requests.at(-1)).toEqual({ type: 'play' }))
+    expect(app.cluster.isPlaying()).toBe(false)
     const servers = () => Object.keys(app.clusterStore.getState().world?.servers ?? {})
     expect(servers()).toHaveLength(3)
     navigate(app.viewStore, { page: 'lessons' })

@@ -8,7 +8,7 @@ import { embedOptions } from '../../app/embed/embed-options'
 import { Embed } from '../../app/embed/open-embed'
 import { drawn } from '../../app/testing/clock'
 import { sees, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { becomes, find, one } from '../../app/testing/read-page'
+import { all, becomes, find, one } from '../../app/testing/read-page'
 import { openSlides, says, shortLesson } from '../../app/testing/slides'
 
 const sentence = () => find('[data-testid=sentence], [data-sentence]').textContent
@@ -39,6 +39,11 @@ async function turns({ user }: OpenedApp, key: string): Promise<void> {
   const before = sentence()
   await user.keyboard(key)
   await waitFor(() => expect(sentence()).not.toBe(before))
+  await becomes(() => all('[data-sentence][aria-busy=true]'), [])
+}
+
+function presents({ viewStore }: OpenedApp, isPresenting: boolean): Promise<void> {
+  return becomes(() => viewStore.getState().route.isPresenting, isPresenting)
 }
 
 /** happy-dom has no full screen. */
@@ -58,13 +63,18 @@ function fakeFullScreen() {
   return { show, requestFullscreen }
 }
 
-it('a clicker turns the steps of a demo, and changes nothing else, with and without Present', async () => {
-  const app = await openSlides('#/demo/partition')
-  await one('[aria-label="Stop presenting"]')
+it.each([
+  ['a demo', '#/demo/partition'],
+  ['its whole run', '#/demo/partition?panel=story'],
+])('a clicker turns %s, and changes nothing else, with and without Present', async (_, address) => {
+  const app = await openSlides(address)
+  await one('[data-testid=sentence]')
+  await presents(app, true)
   await pressOtherButtons(app)
   for (const key of ['{PageDown}', '{ArrowDown}', '{Enter}', ' ']) await turns(app, key)
   await pressOtherButtons(app)
-  await app.press('Stop presenting')
+  await app.user.keyboard('p')
+  await presents(app, false)
   // The grid of the logs has keys of its own for pages.
   ;(await one('[role=grid]')).focus()
   await turns(app, '{PageDown}')
@@ -73,8 +83,20 @@ it('a clicker turns the steps of a demo, and changes nothing else, with and with
   expect(app.requests).toEqual([])
 })
 
-it('Enter turns a demo’s step after a menu was clicked and closed', async () => {
+it('Enter turns a demo’s frame after What if… was clicked and left', async () => {
   const app = await openSlides('#/demo/write')
+  await app.press('What if…')
+  await app.press('Crash')
+  await one('[role=menu]')
+  await app.user.keyboard('{Escape}')
+  await app.press('Back to the demo')
+  await says(/^S1 leads/u)
+  await turns(app, '{Enter}')
+  await says(/^Client A asks/u)
+})
+
+it('Enter turns a step of a demo’s whole run after a menu was clicked and closed', async () => {
+  const app = await openSlides('#/demo/write?panel=story')
   await app.press('Crash')
   await one('[role=menu]')
   await app.user.keyboard('{Escape}')
@@ -142,8 +164,7 @@ it('a frame gives ↓ back to its article after Esc, and F5 fills the screen aga
 
 it('K plays a demo', async () => {
   const app = await openSlides('#/demo/partition')
-  await one('[aria-label="Stop presenting"]')
-  await one('[title$="(K)"]')
+  await says(/^S1 leads/u)
   await turns(app, 'k')
 })
 

@@ -158,7 +158,7 @@ it('in Present: partition, a write on each side, heal, the replaced entry, and b
 })
 
 it('the votes of an election in detail open in view on a small laptop', async () => {
-  await openSite('#/demo/election')
+  await openSite('#/demo/election?panel=story')
   await button('Stop presenting').click()
   const tables = () => all('[aria-label=Story] table')
   await button('Votes').first().click()
@@ -188,7 +188,7 @@ describe('on a phone', () => {
   })
 
   it('the way back from a “what if” shares one row with the time controls', async () => {
-    await openSite('#/demo/split-vote', { size: [390, 844] })
+    await openSite('#/demo/split-vote?panel=story', { size: [390, 844] })
     const topOf = (name: string) => button(name).element().getBoundingClientRect().y
     await actOn('S3', 'Crash')
     await expect.element(button('Back to the demo')).toBeVisible()

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { page } from 'vitest/browser'
+import { page, userEvent } from 'vitest/browser'
 
-import { actOn, button, choose, openSite, server, showsTexts } from '../../app/testing/open-site'
+import { button, choose, openSite, server, showsTexts } from '../../app/testing/open-site'
 import { defaultSettings } from '../../../runtime/cluster/reload/settings'
 import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
 
@@ -33,7 +33,9 @@ async function openRunning(servers = 2) {
 }
 
 async function crashS3(): Promise<void> {
-  await actOn('S3', 'Crash')
+  await button('What if…').click()
+  await button('Crash').click()
+  await page.getByRole('menuitem', { name: 'Crash S3' }).click()
   await expect.element(sentence).toHaveTextContent(/^S3 crashes/u)
 }
 
@@ -54,7 +56,7 @@ describe('the sandbox runs on', () => {
     await expect.element(server('S3')).toBeVisible()
     if (place === 'a “what if”') await crashS3()
     if (place === 'a lesson') await expect.element(button('Try it')).toBeEnabled()
-    else await button('Stop presenting').click()
+    else await userEvent.keyboard('p')
     await sandboxLink.click()
 
     await expect.element(page.getByTestId('playback')).toHaveTextContent(/^Live$/u)
@@ -75,7 +77,7 @@ describe('the sandbox runs on', () => {
       await raft.play()
     }
     await raft.pause()
-    await button('Stop presenting').click()
+    await userEvent.keyboard('p')
     await sandboxLink.click()
     await expect.element(page.getByTestId('playback')).toHaveAttribute('data-state', 'playing')
   })
