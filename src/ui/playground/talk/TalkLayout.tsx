@@ -28,6 +28,8 @@ interface TalkLayoutProps {
   /** Whether the sentence is a demo's question or its answer, which stand out. */
   readonly isMarked?: boolean
   readonly isMoving?: boolean
+  /** Whether the picture is shown without motion, as after Back. */
+  readonly isJump?: boolean
   /** The bar below the sentence. */
   readonly children: ReactNode
 }
@@ -36,7 +38,7 @@ interface TalkLayoutProps {
 export function TalkLayout(props: TalkLayoutProps) {
   const { title, heading, spec, step, sentence, isMarked, isMoving = false } = props
   return (
-    <main className={styles.talk} data-talk>
+    <main className={styles.talk} data-talk data-jump={props.isJump}>
       <div className={styles.head} data-link-title>
         <h1>{title}</h1>
         {heading}

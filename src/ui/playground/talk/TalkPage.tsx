@@ -8,6 +8,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { titleOfRun } from '../../../playground/store/title-of-run'
 import { demoIn, linkOf, whatIfIn } from '../../../route'
 import { usualParts } from '../../../runtime/scenario/language/picture-parts'
+import { usePlayback } from '../../actions/playback/use-playback'
 import { useStory } from '../../actions/playback/use-story'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { useShownSentence } from '../../controls/time/shown-sentence'
@@ -32,7 +33,7 @@ const invitation = 'Your turn. Change something, and see what Raft does.'
  * branch, so that a look at them stores nothing.
  */
 export function TalkPage() {
-  const { cluster, viewStore } = useStores()
+  const { cluster, debugStore, viewStore } = useStores()
   const link = useStore(viewStore, ({ route }) => linkOf(route)) ?? ''
   const demo = findDemo(demoIn(link))
   const talk = talks.get(cluster) ?? noTalk
@@ -45,6 +46,8 @@ export function TalkPage() {
   const spec = useSpec(talk, isWhatIf, demo === undefined)
   const story = useToldStory(spec, isWhatIf, demo === undefined)
   const step = useMemo(() => frame && stepOfFrame(frame), [frame])
+  const { isReplaying } = usePlayback()
+  const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
   useShortcuts(hasActions ? undefined : player)
   useEffect(() => viewStore.setState({ grain: 'step' }), [viewStore])
   const isEnd = player.index === 0 || player.index === talk.frames.length - 1
@@ -63,6 +66,7 @@ export function TalkPage() {
       sentence={frame === undefined ? story.sentence : hasActions ? invitation : frame.sentence}
       isMarked={!hasActions && frame !== undefined && isEnd}
       isMoving={player.isMoving}
+      isJump={frame === undefined ? isJump : !player.hasMotion}
     >
       <ScreenTitle />
       {hasActions ? (

@@ -21,6 +21,8 @@ export interface TalkPlayer {
   readonly isAtFrame: boolean
   /** Whether the picture has yet to reach the frame. */
   readonly isMoving: boolean
+  /** Whether the frame was reached by Next, so that its changes are shown in motion. */
+  readonly hasMotion: boolean
   readonly goTo: (index: number) => void
   readonly move: (to: Move) => void
   /** Starts or stops turning the frames by themselves. */
@@ -34,6 +36,7 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
   const shown = useFrameStore(debugStore, (state) => placeIn(frames, state))
   const [target, setTarget] = useState(() => firstFrame(link, frames))
   const [isPlaying, setPlaying] = useState(false)
+  const [hasMotion, setHasMotion] = useState(false)
   const motion = useRef<AbortController>(null)
   const index = target ?? shown.index
   const isAtFrame = target !== null || shown.isAtFrame
@@ -44,6 +47,7 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
     motion.current?.abort()
     const { signal } = (motion.current = new AbortController())
     setTarget(to)
+    setHasMotion(plays)
     run(() => showFrame(cluster, frame, plays, signal))
   }
   function move(to: Move): void {
@@ -79,7 +83,7 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
   }, [restMs, index])
 
   const toggleMotion = () => setPlaying(!isPlaying)
-  return { index, isAtFrame, isMoving: target !== null, goTo, move, toggleMotion }
+  return { index, isAtFrame, isMoving: target !== null, hasMotion, goTo, move, toggleMotion }
 }
 
 /** The frame that the history entry has for a link. The stills' pager may have turned to it while the app was loading. */
