@@ -35,16 +35,16 @@ test.describe('a new visitor', () => {
   })
 })
 
-test('“Try it yourself” gives a task and running servers, and Back leads to the lesson', async ({
+test('“Try it yourself” hands over the lesson’s servers, and Back leads to the lesson', async ({
   raft,
   learn,
   view,
 }) => {
   await raft.visit('./?speed=1#/learn/first-leader/end')
   await view.button('Try it yourself').click()
-  await expect(view.text(/^Your turn.* crash the leader/).first()).toBeVisible()
-  await view.command('put x 7')
-  await expect(view.commandResult).toContainText('committed')
+  await expect(view.sentence).toHaveText(/^Your turn/)
+  await view.act('Crash', /^Crash S1/)
+  await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
   await expect(view.servers).toHaveCount(3)
   await raft.page.goBack()
   await learn.expectStep('The end.')

@@ -3,6 +3,8 @@ import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
 const whatIf = /#\/demo\/split-vote\?try=/u
+const question = /^A server asks for votes when its timer runs out/u
+const second = /^No leader sends heartbeats/u
 
 test('a clicker goes through a demo, and one button returns from a “what if”', async ({
   raft,
@@ -10,22 +12,23 @@ test('a clicker goes through a demo, and one button returns from a “what if”
 }) => {
   await raft.visit('./#/demos')
   await view.text('A split vote').click()
-  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
-  await expect(view.button('Stop presenting')).toBeVisible()
-  await view.press('PageDown')
-  await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+  await view.expectFrame(question)
+  await expect(view.sections).toHaveCount(0)
+  expect(await view.axe()).toEqual([])
+  await view.press('PageDown', 'PageDown')
+  await view.expectFrame(/^Both run out/u)
   await expect(view.arrows).toHaveCount(6)
 
-  await view.actOn('S3', 'Crash')
+  await view.whatIfCrashes('S3')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
+  expect(await view.axe()).toEqual([])
   await view.button('Back to the demo').click()
-  await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+  await view.expectFrame(/^Both run out/u)
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
   await view.press('PageDown')
-  await expect(view.sentence).toHaveText(/^S2 votes for S1\. S4 votes for S3\./u)
+  await view.expectFrame(/^Each server has one vote in a term/u)
 
-  // A quick click in the same place would count as the second of a double click.
-  await view.button('All demos').press('Enter')
+  await view.pageLink('All demos').click()
   await view.pageLink('Sandbox').click()
   await expect(view.button('Present')).toBeVisible()
   await expect(view.servers).toHaveCount(5)
@@ -36,33 +39,32 @@ test('the link Sandbox leads from a demo to the user’s cluster, and Back to th
   view,
 }) => {
   await raft.visit('./?speed=0#/demo/split-vote')
-  await view.button('Stop presenting').click()
   await expect(view.servers).toHaveCount(4)
+  await view.press('p')
   await view.pageLink('Sandbox').click()
   await expect(view.servers).toHaveCount(5)
 
   await raft.page.goBack()
-  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
-  await view.actOn('S3', 'Crash')
+  await view.expectFrame(question)
+  await view.whatIfCrashes('S3')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
-  await view.button('Stop presenting').click()
+  await view.press('p')
   await view.pageLink('Sandbox').click()
   await expect(view.servers).toHaveCount(5)
 })
 
-test('a demo keeps its step through a reload and the browser’s Back', async ({ raft, view }) => {
-  const second = 'S1 and S3 ask the other servers for their votes.'
+test('a demo keeps its frame through a reload and the browser’s Back', async ({ raft, view }) => {
   await raft.open({ speed: 0 })
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await view.expectFrame(question)
   await view.press('PageDown')
-  await raft.page.waitForFunction(() => history.state.moment?.past?.event === 8)
+  await view.expectFrame(second)
   await raft.page.reload()
-  await expect(view.sentence).toHaveText(second)
-  await view.actOn('S3', 'Crash')
+  await view.expectFrame(second)
+  await view.whatIfCrashes('S3')
   await expect(raft.page).toHaveURL(whatIf)
   await raft.page.goBack()
-  await expect(view.sentence).toHaveText(second)
+  await view.expectFrame(second)
   await raft.page.goBack()
   await expect(view.button('Present')).toBeVisible()
 })
@@ -72,10 +74,10 @@ test('the way back from a “what if” survives reloads, also while it is being
   view,
 }) => {
   await raft.visit('./?speed=1#/demo/split-vote')
-  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
+  await view.expectFrame(question)
   await view.press('PageDown')
-  await raft.page.waitForFunction(() => history.state.moment?.past?.event === 8)
-  await view.actOn('S3', 'Crash')
+  await view.expectFrame(second)
+  await view.whatIfCrashes('S3')
   await expect(raft.page).toHaveURL(whatIf)
   const address = raft.page.url()
   for (let reloads = 0; reloads < 2; reloads++) {
@@ -91,7 +93,7 @@ test('the way back from a “what if” survives reloads, also while it is being
     await expect(raft.page).toHaveURL(address)
   }
   await view.button('Back to the demo').click()
-  await expect(view.sentence).toHaveText('S1 and S3 ask the other servers for their votes.')
+  await view.expectFrame(second)
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
 })
 
@@ -105,14 +107,14 @@ test('each “what if” has an address, and Back and a reload show the one that
     await expect(raft.page).toHaveURL(whatIf)
   }
   await raft.visit('./?speed=1#/demo/split-vote')
-  await view.actOn('S3', 'Crash')
+  await view.whatIfCrashes('S3')
   await expectOnlyDown('S3')
   const first = raft.page.url()
   await raft.page.reload()
   await expectOnlyDown('S3')
   await view.button('Back to the demo').click()
-  await expect(view.sentence).toHaveText(/^S1 and S3 time out/u)
-  await view.actOn('S2', 'Crash')
+  await view.expectFrame(question)
+  await view.whatIfCrashes('S2')
   await expectOnlyDown('S2')
   expect(raft.page.url()).not.toBe(first)
   await raft.page.reload()
@@ -127,9 +129,9 @@ test('an embedded demo begins at its first substep', async ({ page }) => {
   const article = new Article(page)
   await article.openOwn('<raft-run src="#/demo/election" start="first"></raft-run>')
   const demo = article.picture(1)
-  await demo.show('S1 times out.')
+  await demo.show('S4 times out.')
   await demo.press('Next')
-  await demo.expectText('S1 asks the other servers for their votes.')
+  await demo.expectText('S4 asks the other servers for their votes.')
   expect(article.problems).toEqual([])
 })
 
@@ -149,7 +151,8 @@ test('a fork that is reopened by reloads runs on after a demo, by Sandbox and by
   for (const way of ['Sandbox', 'Back'])
     await test.step(way, async () => {
       await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-      await view.button('Stop presenting').click()
+      await view.expectFrame(question)
+      await view.press('p')
       if (way === 'Back') await raft.page.goBack()
       else await view.pageLink(way).click()
 
@@ -171,7 +174,8 @@ test('a fork that is made after a reload runs on after a demo, and so does main'
   await raft.put('x', 'after')
 
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-  await view.button('Stop presenting').click()
+  await view.expectFrame(question)
+  await view.press('p')
   await view.pageLink('Sandbox').click()
   await expectRunning(raft, second, 'after')
 
@@ -202,9 +206,9 @@ test('Back from a lesson that is still starting finds the fork as it was, and so
 
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
   await expect(view.servers).toHaveCount(4)
-  await view.actOn('S3', 'Crash')
+  await view.whatIfCrashes('S3')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
-  await view.button('Stop presenting').click()
+  await view.press('p')
   await raft.page.evaluate(() => history.go(-2))
   await expectRunning(raft, fork, 'fork')
   expect(await branches()).toEqual(before)

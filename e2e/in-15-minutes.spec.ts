@@ -1,7 +1,10 @@
 import { lessonFile } from './pages/lesson-file'
+import type { Screen } from './pages/screen'
 import { expect, test } from './pages/test'
 
 const story = lessonFile('in-15-minutes')
+/** The next value of x at the step `catch-up`. */
+const written = 'x=3'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -21,7 +24,11 @@ test('axe finds nothing at the end of the story, on a laptop and a phone', async
   }
 })
 
-test('“Try it” runs the servers of a step, and leads back to it', async ({ raft, learn, view }) => {
+test('“Try it” hands over the servers of a step, and leads back to it', async ({
+  raft,
+  learn,
+  view,
+}) => {
   const step = story.position('catch-up')
   await raft.page.setViewportSize({ width: 1280, height: 720 })
   await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
@@ -29,19 +36,19 @@ test('“Try it” runs the servers of a step, and leads back to it', async ({ r
 
   await test.step('what the learner does there leaves the lesson as it was', async () => {
     await view.button('Try it').click()
-    await view.command('put x 7')
-    await expect(view.commandResult).toContainText('committed')
+    await write(view)
     await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
-    await raft.crash('S2')
+    await view.act('Crash', /^Crash S2/)
+    await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
     await view.button('Back to the lesson').click()
     await learn.expectStep(story.say(step))
     await expect(view.server('S2')).toHaveAttribute('data-role', 'leader')
-    await expect(learn.slide).not.toContainText('x=7')
+    await expect(learn.slide).not.toContainText(written)
     await learn.next.click()
     await learn.expectStep(story.say(step + 1))
   })
 
-  await test.step('on a phone, it also runs the servers of a step that Back has reached', async () => {
+  await test.step('on a phone, it also hands over the servers of a step that Back has reached', async () => {
     await raft.page.setViewportSize({ width: 390, height: 844 })
     const earlier = story.position('partition')
     await raft.visit('./?speed=1#/learn/in-15-minutes/partition')
@@ -52,7 +59,7 @@ test('“Try it” runs the servers of a step, and leads back to it', async ({ r
     await learn.expectStep(story.say(earlier))
     await view.button('Try it').click()
     await expect(view.button('Back to the lesson')).toBeVisible()
-    await expect(view.button('Pause')).toBeVisible()
+    await expect(view.button('Play')).toBeVisible()
     // On a phone it is where “Try it” was, so a quick click would count as the second of a double click.
     await view.button('Back to the lesson').press('Enter')
     await learn.expectStep(story.say(earlier))
@@ -62,20 +69,17 @@ test('“Try it” runs the servers of a step, and leads back to it', async ({ r
     { width: 390, height: 844 },
     { width: 844, height: 390 },
   ])
-    await test.step(`${viewport.width} pixels show the servers, the tools and one way back`, async () => {
-      const [toLesson, live] = [view.button('Back to the lesson'), view.button('Live')]
+    await test.step(`${viewport.width} pixels show the servers, the actions and the way back`, async () => {
+      const toLesson = view.button('Back to the lesson')
       await raft.page.setViewportSize(viewport)
       await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
       await learn.expectStep(story.say(step))
       await view.button('Try it').press('Enter')
       await expect(view.text(/^Your turn/).first()).toBeVisible()
-      const tools = [view.commandLine, view.button('Crash')]
-      for (const part of [view.server('S1'), view.server('S4'), ...tools, toLesson])
+      for (const part of [view.server('S1'), view.server('S4'), view.actions, toLesson])
         await expect(part).toBeInViewport({ ratio: 0.99 })
-      await expect(live).toBeHidden()
+      await view.expectNoScroll()
       await view.button('Previous step').click()
-      await expect(toLesson).toBeHidden()
-      await live.click()
       await expect(toLesson).toBeInViewport({ ratio: 0.99 })
       await toLesson.press('Enter')
       await learn.expectStep(story.say(step))
@@ -84,11 +88,9 @@ test('“Try it” runs the servers of a step, and leads back to it', async ({ r
   await test.step('the way back survives a reload', async () => {
     await raft.page.setViewportSize({ width: 390, height: 844 })
     await view.button('Try it').press('Enter')
-    await view.command('put x 7')
-    await expect(view.commandResult).toContainText('committed')
+    await write(view)
     await raft.reloadToBranch()
-    await expect(view.button('Pause')).toBeVisible()
-    expect(await raft.get('x')).toMatchObject({ reply: { value: '7' } })
+    await expect(view.entriesWith('S2', written)).toHaveAttribute('data-state', 'applied')
     await view.button('Back to the lesson').press('Enter')
     await learn.expectStep(story.say(step))
   })
@@ -105,8 +107,19 @@ test('a lesson’s answers survive a reload in its “what if”', async ({ raft
   await view.button('Try it yourself').click()
   await expect(view.button('Back to the lesson')).toBeVisible()
   await raft.page.reload()
-  await expect(view.commandLine).toBeVisible()
+  await expect(view.actions).toBeVisible()
   await raft.page.goBack()
   await learn.expectStep('The end.')
   expect(await solved()).toEqual(['one-vote'])
 })
+
+/** Writes by the bar of actions, and goes on step by step until the leader has applied the write. */
+async function write(view: Screen): Promise<void> {
+  const entry = view.entriesWith('S2', written)
+  await view.act('Write', `Write ${written} at S2`)
+  await expect(view.sentence).toContainText(written)
+  await expect(async () => {
+    await view.button('Next step').press('Enter')
+    expect(await entry.getAttribute('data-state')).toBe('applied')
+  }).toPass()
+}

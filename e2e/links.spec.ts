@@ -66,7 +66,9 @@ const shownRuns = {
 async function openAnew(raft: RaftPage, hosting: Hosting, hash: string): Promise<void> {
   await raft.page.goto('about:blank')
   await raft.page.goto(`./${hash}`)
-  await expect(raft.share.review.or(raft.screen.button('All demos'))).toBeVisible()
+  await expect(
+    raft.share.review.or(raft.screen.pageLink('All demos').and(raft.page.locator('#root *'))),
+  ).toBeVisible()
   await hosting.untilAllIsLoaded(raft.page)
   await raft.untilApi()
 }

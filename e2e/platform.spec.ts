@@ -8,6 +8,7 @@ import {
   visibleServers,
 } from './pages/platform'
 import { Screen } from './pages/screen'
+import { expectStillsToTurn } from './pages/stills'
 import { expect } from './pages/test'
 
 test('commands succeed under a fake clock, also after it jumps', async ({ raft, page }) => {
@@ -62,13 +63,17 @@ test('a browser that is too old gets one sentence', async ({ page }) => {
   await expect(new Screen(page).text('This browser is too old')).toBeVisible()
 })
 
-test("servers restart on a host that sends script-src 'self'", async ({ host, raft }) => {
+test("stills turn and servers restart on a host that sends script-src 'self'", async ({
+  host,
+  raft,
+}) => {
   host.policy = "script-src 'self'"
   await raft.page.addInitScript(() =>
     addEventListener('securitypolicyviolation', ({ blockedURI }) => {
       if (blockedURI.startsWith('blob')) Object.assign(window, { isBlobBlocked: true })
     }),
   )
+  await expectStillsToTurn(raft.page, `${host.address}?speed=0&cluster=stills`)
   await raft.visit(host.address)
   await raft.openedWithLeader()
   // By then the page has tried to start a worker from a copy.

@@ -1,3 +1,4 @@
+import { expectStillsToTurn } from './pages/stills'
 import { test } from './pages/test'
 import { TwoVisits, type Visit } from './pages/translation'
 
@@ -28,14 +29,14 @@ test('a translated visit says what an English one says, on every page', async ({
   await test.step('the first page, and a demo with a “what if”', async () => {
     await visits.open('./?speed=0', 'Crash the leader')
     // A new cluster, because the servers of the first page may have got further in one visit than in the other.
-    await visits.open('./?speed=0&cluster=demo#/demo/split-vote', 'S1 and S3 time out')
-    await visits.press('PageDown', 'S1 and S3 ask the other servers for their votes.')
-    await visits.press('PageDown', 'S2 votes for S1.')
-    await visits.both(({ view }) => view.actOn('S3', 'Crash'), 'S3 crashes')
+    await visits.open('./?speed=0&cluster=demo#/demo/split-vote', 'what if two of them end')
+    await visits.press('PageDown', 'No leader sends heartbeats')
+    await visits.press('PageDown', 'Both run out.')
+    await visits.both(({ view }) => view.whatIfCrashes('S3'), 'S3 crashes')
   })
 
   await test.step('the sandbox, its panels and its dialogs', async () => {
-    await visits.both(({ view }) => view.button('Stop presenting').click(), 'Debug')
+    await visits.both(({ view }) => view.act('More', 'The whole run in detail'), 'Debug')
     await visits.both(({ view }) => view.command('put colour purple'), 'colour=purple')
     await visits.both(({ view }) => view.server('S1').press('Enter'), 'currentTerm')
     await visits.expectUntranslated('colour', 'purple', 'currentTerm')
@@ -71,6 +72,8 @@ test('a translated visit says what an English one says, on every page', async ({
     await visits.open(`${course}#/learn/workshop/a-generous-voter`, 'Forbidden')
     await visits.press('ArrowLeft', 'in move')
   })
+
+  await expectStillsToTurn(elsewhere.page, './?speed=0&cluster=stills')
 
   await test.step('a frame', async () => {
     await visits.open('./?embed#/learn/in-15-minutes', 'These five circles are servers')

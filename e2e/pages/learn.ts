@@ -123,9 +123,24 @@ export class Learn {
     await activate(this.next, { position: { x: 10, y: 10 } })
   }
 
-  /** The page that a lesson's link shows before the app has arrived. */
+  /** The page that the link of a lesson or a demo shows before the app has arrived. */
   get earlyText(): Locator {
     return this.page.locator('#still')
+  }
+
+  /** What the early page says about a button that needs the app. */
+  get earlyWait(): Locator {
+    return this.earlyText.getByRole('status').filter({ hasText: 'still loading' })
+  }
+
+  earlyButton(name: string): Locator {
+    return this.earlyText.getByRole('button', { name, exact: true })
+  }
+
+  /** Presses a button of the early page, and waits for these words in its sentence. */
+  async turnEarly(button: 'Back' | 'Next', words: string): Promise<void> {
+    await this.earlyButton(button).click()
+    await expect(this.earlyText.locator('[data-sentence]')).toContainText(words)
   }
 
   earlyNote(label: string): Locator {

@@ -153,6 +153,29 @@ export class Screen {
     await this.item(item).click()
   }
 
+  /** Chooses an item of a menu in the bar of What if… and Try it. */
+  async act(menu: 'Write' | 'Crash' | 'Cut' | 'More', item: string | RegExp): Promise<void> {
+    await this.actions.getByRole('button', { name: menu, exact: true }).click()
+    await this.item(item).click()
+  }
+
+  /** Begins a “what if” of the demo that is shown. */
+  async whatIfCrashes(server: string): Promise<void> {
+    await this.button('What if…').press('Enter')
+    await this.act('Crash', `Crash ${server}`)
+  }
+
+  /** The four menus of What if… and Try it. */
+  get actions(): Locator {
+    return this.page.getByRole('group', { name: 'Actions' })
+  }
+
+  /** Waits until a demo's picture has reached the frame with this sentence. */
+  async expectFrame(words: RegExp): Promise<void> {
+    await expect(this.sentence).toHaveText(words)
+    await expect(this.page.locator('#root [data-sentence]')).toHaveAttribute('aria-busy', 'false')
+  }
+
   /** Chooses an action in a server's menu on the stage, which may be behind More. */
   async actOn(server: string, action: string): Promise<void> {
     await this.openMenuOf(server)
