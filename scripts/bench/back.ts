@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import type { CDPSession, Page } from 'playwright'
@@ -9,11 +9,13 @@ import { fail } from '../install.mjs'
 import { hostSite, withNewBrowser } from './browser'
 import { atMost, rounded, runParts, type Result } from './runner'
 
-/* `npm run bench:back -- NEW OLD` compares what a Back in the partition demo costs in two built sites. */
+/* `npm run bench:back -- NEW OLD` compares what a Back in a stored run with a partition costs in two built sites. */
 const rounds = 3
 const movesInRound = 12
 /** Long enough for a move's animations to end. */
 const settleMs = 450
+/** A link carries its recording, so both sites show the same run. A demo may differ between them. */
+const link = readFileSync('src/playground/testing/partition-demo.link.txt', 'utf8').trim()
 
 const folders = process.argv.slice(2)
 if (folders.length !== 2)
@@ -43,7 +45,7 @@ async function back(): Promise<Result[]> {
 }
 
 async function measureSite(page: Page, address: string): Promise<readonly number[]> {
-  await page.goto(`${address}#/demo/partition`)
+  await page.goto(`${address}?present${link.slice(link.indexOf('#'))}&by=substep`)
   await page.getByRole('button', { name: 'Next step', exact: true }).waitFor()
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
