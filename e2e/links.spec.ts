@@ -67,7 +67,7 @@ async function openAnew(raft: RaftPage, hosting: Hosting, hash: string): Promise
   await raft.page.goto('about:blank')
   await raft.page.goto(`./${hash}`)
   await expect(
-    raft.share.review.or(raft.screen.pageLink('All demos').and(raft.page.locator('#root *'))),
+    raft.share.review.or(raft.screen.sentence.filter({ hasText: 'Who will lead?' })),
   ).toBeVisible()
   await hosting.untilAllIsLoaded(raft.page)
   await raft.untilApi()
