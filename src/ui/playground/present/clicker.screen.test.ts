@@ -95,6 +95,14 @@ it('Enter turns a demo’s frame after What if… was clicked and left', async (
   await says(/^Client A asks/u)
 })
 
+it('a clicker goes on to the next frame if What if… was opened and nothing was chosen', async () => {
+  const app = await openSlides('#/demo/write')
+  await app.press('What if…')
+  await says(/^Your turn/u)
+  await app.user.keyboard('{PageDown}')
+  await says(/^Client A asks/u)
+})
+
 it('Enter turns a step of a demo’s whole run after a menu was clicked and closed', async () => {
   const app = await openSlides('#/demo/write?panel=story')
   await app.press('Crash')

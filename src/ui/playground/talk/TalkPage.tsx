@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 
+import type { Move } from '../../../playground/debug/debugger'
 import { findDemo } from '../../../playground/demos/demos'
 import type { Talk } from '../../../playground/demos/record-demo'
 import { savedInEntry } from '../../../playground/store/address'
@@ -48,7 +49,12 @@ export function TalkPage() {
   const step = useMemo(() => frame && stepOfFrame(frame), [frame])
   const { isReplaying } = usePlayback()
   const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
-  useShortcuts(hasActions ? undefined : player)
+  // Until the first action, the keys turn the demo's frames, and put the actions away.
+  function move(to: Move): void {
+    setOfferedAt(null)
+    player.move(to)
+  }
+  useShortcuts(isWhatIf ? undefined : hasActions ? { move } : player)
   useEffect(() => viewStore.setState({ grain: 'step' }), [viewStore])
   const isEnd = player.index === 0 || player.index === talk.frames.length - 1
   return (
