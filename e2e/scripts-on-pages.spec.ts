@@ -21,6 +21,8 @@ interface PageWithRun {
   readonly fragment: string
   /** What the page opens with. A recorded run is a past moment, and the live servers stay the user's own. */
   readonly opens: Seen
+  /** The values that commands in flight write once time goes on. */
+  readonly pending?: Values
   /** What appears once the page has opened its run. */
   readonly sign: (view: Screen) => Locator
 }
@@ -34,8 +36,15 @@ const speed = 0.3
 
 const demo: PageWithRun = {
   name: 'a demo',
-  fragment: '#/demo/write',
+  fragment: '#/demo/write?panel=story',
   opens: { ...another('review', 5, { x: '1' }), isOwnLive: true },
+  pending: { x: '2' },
+  sign: (view) => view.button('Stop presenting'),
+}
+const talk: PageWithRun = {
+  name: 'a talk',
+  fragment: '#/demo/write',
+  opens: demo.opens,
   sign: (view) => view.button('What if…'),
 }
 const lesson: PageWithRun = {
@@ -46,6 +55,7 @@ const lesson: PageWithRun = {
 }
 const pages: readonly PageWithRun[] = [
   demo,
+  talk,
   {
     name: 'a shared run',
     fragment: link.slice(link.indexOf('#')),
@@ -70,6 +80,7 @@ for (const page of pages)
     const http = new Http(raft.page)
     const { values: opened, isOwnLive } = page.opens
     const [values = {}] = opened
+    const later = { ...values, ...page.pending }
     const inSandbox = await script.where()
 
     await test.step('until and watch follow to the page', async () => {
@@ -107,7 +118,7 @@ for (const page of pages)
     })
 
     await test.step('fork, play, put and HTTP continue the page’s run', async () => {
-      await forkAndWrite(script, http, values)
+      await forkAndWrite(script, http, later)
       await api.evaluate((r) => r.backToOwn())
       await script.untilSeen(own('live'))
       expect(await http.fetch('GET kv/mine')).toBe('200 1')
@@ -126,7 +137,7 @@ for (const page of pages)
       expect(await http.fetch('PUT kv/waited', '4')).toMatch(/^504 /u)
       expect(await script.seen()).toEqual(another('paused', opened.length, values))
       await api.evaluate((r) => r.play())
-      await script.untilSeen(another('live', opened.length, { ...values, waited: '4' }))
+      await script.untilSeen(another('live', opened.length, { ...later, waited: '4' }))
       await api.evaluate((r) => r.debug.backToSandbox())
       await script.untilSeen(own('live'))
     })
@@ -152,7 +163,7 @@ test('on the lists of lessons and demos, a script has the own cluster', async ({
 
   for (const [list, card, page] of [
     ['#/learn', 'One server', lesson],
-    ['#/demos', 'A split vote', demo],
+    ['#/demos', 'A split vote', talk],
   ] as const)
     await test.step(list, async () => {
       await script.go(list)

@@ -168,8 +168,8 @@ const entrySchema = v.object({
   whatIfMoment: v.fallback(v.nullable(momentSchema), null),
   /** The title of the lesson, which its “what if” goes on showing. */
   lessonTitle: v.fallback(v.string(), ''),
-  /** The parts of the picture that the lesson has shown so far. Its “what if” shows no others. */
-  lessonParts: v.fallback(v.nullable(v.array(v.string())), null),
+  /** The event at which a lesson has handed over, and the parts of the picture that it has shown until then. */
+  tryIt: v.fallback(v.nullable(v.object({ event: v.number(), parts: v.array(v.string()) })), null),
   /** The frame of the talk at a link, from 0. The stills' pager writes it too (`show-still.ts`). */
   frame: v.fallback(v.nullable(v.object({ link: v.string(), index: v.number() })), null),
   /** The address of the test that has led to a run. */

@@ -50,7 +50,11 @@ export async function takeOverLesson(stores: Stores, tab?: DebugTab): Promise<vo
 /** Goes from a “what if” back to where the user took over. */
 export async function leaveWhatIf({ cluster, viewStore }: Stores): Promise<void> {
   const { route, lastPages } = viewStore.getState()
-  const link = withoutWhatIf(linkOf(route) ?? '')
+  const left = withoutWhatIf(linkOf(route) ?? '')
+  // A visitor who has come from a talk or a lesson to the debugger returns there.
+  const hasAskedForPanel =
+    sourceOf(left) !== 'lesson' && savedInEntry().frame?.link !== withoutPanel(left)
+  const link = hasAskedForPanel ? left : withoutPanel(left)
   const { branches, shown } = cluster.state()
   // A demo's other ending is a branch too, so the nearest one counts.
   const source = lineOf(branches, shown).find(
@@ -63,8 +67,7 @@ export async function leaveWhatIf({ cluster, viewStore }: Stores): Promise<void>
     return navigate(viewStore, debugPage(panelOf(route), link))
   }
   const { lesson } = lastPages
-  if (lesson !== undefined && sourceLink(lesson) === withoutPanel(link))
-    return navigate(viewStore, lesson)
+  if (lesson !== undefined && sourceLink(lesson) === link) return navigate(viewStore, lesson)
   // The page was reloaded, so the address has to make its run again.
   const page = parseRoute(link) ?? { page: 'sandbox' }
   const { solved, moves } = savedInEntry()

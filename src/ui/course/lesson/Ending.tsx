@@ -134,7 +134,9 @@ export function TryItButton({
     const { goal, steps, title } = player.lesson
     if (goal !== null) return player.goTo(1)
     const met = steps.slice(0, index + 1).flatMap(({ parts }) => [...parts])
-    saveInEntry({ lessonTitle: title, lessonParts: [...new Set(met)] })
+    const event = stores.clusterStore.getState().world?.count ?? 0
+    // An address that was typed has begun a new history entry, without the title.
+    saveInEntry({ lessonTitle: title, tryIt: { event, parts: [...new Set(met)] } })
     run(() => takeOverLesson(stores))
   }
   return (

@@ -44,8 +44,9 @@ export function TalkPage() {
   const hasActions = isWhatIf || offeredAt === link
   const player = useTalk(talk.frames, isWhatIf ? null : link)
   const frame = player.isAtFrame ? talk.frames[player.index] : undefined
-  const spec = useSpec(talk, isWhatIf, demo === undefined)
-  const story = useToldStory(spec, isWhatIf, demo === undefined)
+  const [tryIt] = useState(() => (demo === undefined ? savedInEntry().tryIt : null))
+  const spec = useMemo(() => specOf(talk, isWhatIf, tryIt?.parts), [talk, isWhatIf, tryIt])
+  const story = useToldStory(spec, isWhatIf, tryIt?.event)
   const step = useMemo(() => frame && stepOfFrame(frame), [frame])
   const { isReplaying } = usePlayback()
   const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
@@ -85,24 +86,22 @@ export function TalkPage() {
 }
 
 /** Time runs in a “what if”, so it has timers. That of a lesson has only the parts that the learner has met. */
-function useSpec(talk: Talk, isWhatIf: boolean, isLesson: boolean): PictureSpec {
-  const [met] = useState(() => (isLesson ? savedInEntry().lessonParts : null))
-  return useMemo(() => {
-    const all = isWhatIf ? [...talk.parts, 'timers' as const] : talk.parts
-    return specOfTalk({ ...talk, parts: all.filter((part) => met?.includes(part) ?? true) })
-  }, [met, talk, isWhatIf])
+function specOf(talk: Talk, isWhatIf: boolean, met: readonly string[] | undefined): PictureSpec {
+  const all = isWhatIf ? [...talk.parts, 'timers' as const] : talk.parts
+  return specOfTalk({ ...talk, parts: all.filter((part) => met?.includes(part) ?? true) })
 }
 
-/** The story's step and its sentence. A “what if” tells only what has happened since the user took over. */
-function useToldStory({ parts }: PictureSpec, isWhatIf: boolean, isLesson: boolean) {
-  const { cluster, debugStore } = useStores()
-  // A lesson hands over its own branch, and not a new one.
-  const [handedOverAt] = useState(() => (isLesson ? shownBranch(cluster.state()).length : 0))
+/**
+ * The story's step and its sentence. A “what if” tells only what has happened since the user took over: since its branch
+ * began, or since a lesson has handed over its own.
+ */
+function useToldStory({ parts }: PictureSpec, isWhatIf: boolean, handedOverAt: number | undefined) {
+  const { debugStore } = useStores()
   const base = useFrameStore(debugStore, (state) => shownBranch(state).base)
   const { steps, current } = useStory()
   const step = useStoryStep()
   const { text } = useShownSentence()
-  const isNew = (steps[current]?.event ?? 0) > (isLesson ? handedOverAt : base)
+  const isNew = (steps[current]?.event ?? 0) > (handedOverAt ?? base)
   if (isWhatIf && !isNew) return { step: unmarked, sentence: invitation }
   // The story speaks of leaders, terms and majorities.
   return parts.has('terms') ? { step, sentence: text } : { step: unmarked, sentence: invitation }

@@ -18,9 +18,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { logRestMs } from '../../picture/logs/log-view'
 import styles from './Talk.module.css'
-import { whatIfMenus } from './what-if-menus'
-
-type MenuName = keyof typeof whatIfMenus
+import { whatIfMenus, type MenuName } from './what-if-menus'
 
 interface WhatIfBarProps {
   readonly parts: Parts

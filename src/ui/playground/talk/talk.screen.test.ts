@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { controls, type OpenedApp } from '../../app/testing/open-app'
+import type { OpenedApp } from '../../app/testing/open-app'
 import {
   all,
   arrivesAt,
@@ -100,6 +100,17 @@ describe('What if…', () => {
     await arrivesAt(/try=/u)
   })
 
+  it('leads back from the debugger to the talk, and writes a value that no snapshot has', async () => {
+    const app = await openAt('snapshot', 2)
+    await app.press('What if…')
+    await choose(app, 'Write', 'Write x=4 at S1')
+    await arrivesAt(/try=/u)
+    await choose(app, 'More', 'The whole run in detail')
+    await one('[aria-label=Story]')
+    await app.press('Back to the demo')
+    await says(/^S1 and S2 each save a snapshot/u)
+  })
+
   it('leads by More to the whole run, whose address keeps the debugger', async () => {
     const app = await openAt('partition', 2)
     await app.press('What if…')
@@ -127,13 +138,18 @@ describe('Try it', () => {
     expect(app.cluster.isPlaying()).toBe(false)
   })
 
-  it('tells the story once the lesson has its words, and notes its parts for a reload', async () => {
+  it('tells the story once the lesson has its words, also when it is reopened', async () => {
     const app = await openSlides('#/learn/in-15-minutes/second-write')
     await app.press('Try it')
     await choose(app, 'Crash', 'Crash S1')
     await says(/^The leader S1 crashes/u)
-    expect(controls('Back to the lesson')).toHaveLength(1)
-    await becomes(() => history.state.lessonParts.includes('terms'), true)
-    expect(history.state.lessonParts).not.toContain('links')
+    const address = location.hash
+    const entry: unknown = history.state
+    await app.press('Sandbox')
+    await arrivesAt('#/sandbox')
+    history.replaceState(entry, '', address)
+    dispatchEvent(new PopStateEvent('popstate'))
+    await says(/^The leader S1 crashes/u)
+    expect(all('[data-link]')).toEqual([])
   })
 })

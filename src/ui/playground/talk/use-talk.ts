@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react'
 
 import type { Debugger, DebugState, Move } from '../../../playground/debug/debugger'
 import type { Frame, Talk } from '../../../playground/demos/record-demo'
@@ -23,10 +23,16 @@ export interface TalkPlayer {
   readonly isMoving: boolean
   /** Whether the frame was reached by Next, so that its changes are shown in motion. */
   readonly hasMotion: boolean
-  readonly goTo: (index: number) => void
   readonly move: (to: Move) => void
   /** Starts or stops turning the frames by themselves. */
   readonly toggleMotion: () => void
+}
+
+/** The latest move to a frame. */
+interface Turn {
+  readonly index: number
+  readonly hasMotion: boolean
+  readonly isOver: boolean
 }
 
 /** Turns the frames of the demo at `link`. Its history entry keeps the frame. A null link leaves the run alone, as a “what if” does. */
@@ -34,62 +40,59 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
   const shown = useFrameStore(debugStore, (state) => placeIn(frames, state))
-  const [target, setTarget] = useState(() => firstFrame(link, frames))
+  const [turn, setTurn] = useState(() => savedTurn(link, frames))
   const [isPlaying, setPlaying] = useState(false)
-  const [hasMotion, setHasMotion] = useState(false)
-  const motion = useRef<AbortController>(null)
-  const index = target ?? shown.index
-  const isAtFrame = target !== null || shown.isAtFrame
-
-  function goTo(to: number, plays = false): void {
-    const frame = frames[to]
-    if (frame === undefined) return
-    motion.current?.abort()
-    const { signal } = (motion.current = new AbortController())
-    setTarget(to)
-    setHasMotion(plays)
-    run(() => showFrame(cluster, frame, plays, signal))
-  }
-  function move(to: Move): void {
+  const [lastLink, setLastLink] = useState(link)
+  const isMoving = turn !== null && !turn.isOver
+  const { index, isAtFrame } = isMoving ? { index: turn.index, isAtFrame: true } : shown
+  if (link !== lastLink) {
+    setLastLink(link)
+    setTurn(savedTurn(link, frames))
     setPlaying(false)
-    if (to === 'nextStep') goTo(index + 1, target === null)
-    if (to === 'previousStep') goTo(isAtFrame ? index - 1 : index)
-    if (to === 'start' || to === 'end') goTo(to === 'start' ? 0 : frames.length - 1)
+  } else if (isMoving && shown.isAtFrame && shown.index === index) {
+    setTurn({ ...turn, isOver: true })
   }
 
-  if (target !== null && shown.isAtFrame && shown.index === target) setTarget(null)
-  const onEnter = useEffectEvent(() => goTo(firstFrame(link, frames) ?? -1))
   useLayoutEffect(() => {
-    onEnter()
-    return () => {
-      motion.current?.abort()
-      setTarget(null)
-      setPlaying(false)
-    }
-  }, [link])
+    const frame = turn === null || turn.isOver ? undefined : frames[turn.index]
+    if (frame === undefined) return undefined
+    const motion = new AbortController()
+    run(() => showFrame(cluster, frame, turn?.hasMotion === true, motion.signal))
+    return () => motion.abort()
+  }, [turn, frames, cluster, run])
   useEffect(() => {
     // After a microtask, because a new address is written in one.
     if (link !== null)
       queueMicrotask(() => saveInEntry({ frame: isAtFrame ? { link, index } : null }))
   }, [link, index, isAtFrame])
 
-  const restMs = isPlaying && target === null ? readingMs(frames[index]?.sentence ?? '') : null
-  const onRead = useEffectEvent(() =>
-    index + 1 < frames.length ? goTo(index + 1, true) : setPlaying(false),
-  )
+  function turnTo(to: number, hasMotion = false): void {
+    if (to in frames) setTurn({ index: to, hasMotion, isOver: false })
+    else setPlaying(false)
+  }
+  function move(to: Move): void {
+    setPlaying(false)
+    if (to === 'nextStep') turnTo(index + 1, !isMoving)
+    if (to === 'previousStep') turnTo(isAtFrame ? index - 1 : index)
+    if (to === 'start' || to === 'end') turnTo(to === 'start' ? 0 : frames.length - 1)
+  }
+  const sentenceToRead = isPlaying && !isMoving ? frames[index]?.sentence : undefined
+  const onRead = useEffectEvent(() => turnTo(index + 1, true))
   useEffect(() => {
-    const timer = restMs === null ? undefined : setTimeout(onRead, restMs)
+    if (sentenceToRead === undefined) return undefined
+    const timer = setTimeout(onRead, readingMs(sentenceToRead))
     return () => clearTimeout(timer)
-  }, [restMs, index])
+  }, [sentenceToRead])
 
   const toggleMotion = () => setPlaying(!isPlaying)
-  return { index, isAtFrame, isMoving: target !== null, hasMotion, goTo, move, toggleMotion }
+  return { index, isAtFrame, isMoving, hasMotion: turn?.hasMotion ?? false, move, toggleMotion }
 }
 
-/** The frame that the history entry has for a link. The stills' pager may have turned to it while the app was loading. */
-function firstFrame(link: string | null, frames: readonly Frame[]): number | null {
+/** The way to the frame that the history entry has for a link. The stills' pager may have turned to it while the app was loading. */
+function savedTurn(link: string | null, frames: readonly Frame[]): Turn | null {
   const { frame } = savedInEntry()
-  return frame?.link === link && frame.index in frames ? frame.index : null
+  const isSaved = frame?.link === link && frame.index in frames
+  return isSaved ? { index: frame.index, hasMotion: false, isOver: false } : null
 }
 
 function placeIn(

@@ -1,24 +1,27 @@
-import { entries } from '../../../core/lib/persistent-map'
-import { leaderOf } from '../../../core/world/queries'
+import { get } from '../../../core/lib/persistent-map'
+import { entriesOf } from '../../../core/raft/index'
+import { operationIn } from '../../../core/server/execute'
+import { leaderOf, logOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import { clusterActions } from '../../actions/cluster-actions'
-import { lastWrittenKey, nextValue } from '../../actions/command-target'
+import { lastWrittenKey } from '../../actions/command-target'
 import { isDown, isLeader, serverActions, type ServerSubject } from '../../actions/server-actions'
 import type { Parts } from '../../parts/picture-context'
 
-export interface WhatIfItem extends Pick<Offer, 'label' | 'whyNot' | 'requests'> {
+interface WhatIfItem extends Pick<Offer, 'label' | 'whyNot' | 'requests'> {
   readonly note?: string | undefined
 }
 
+export type MenuName = 'Write' | 'Crash' | 'Cut' | 'More'
 type Groups = readonly (readonly WhatIfItem[])[]
 
 /** The four menus of a “what if”, in groups. They name no part of the picture that is hidden. */
-export const whatIfMenus = {
+export const whatIfMenus: Readonly<Record<MenuName, (world: World, parts: Parts) => Groups>> = {
   Write: (world, parts) => [
-    toEachLeader(world, parts, `Write x=${nextValue(world)}`, (server) => {
-      const write = { type: 'put', key: 'x', value: nextValue(world), isOnce: true } as const
+    toEachLeader(world, parts, `Write x=${newValue(world)}`, (server) => {
+      const write = { type: 'put', key: 'x', value: newValue(world), isOnce: true } as const
       return { ...write, server, mode: null, as: clientIn(world) }
     }),
   ],
@@ -40,7 +43,18 @@ export const whatIfMenus = {
       forEach(serverActions.timeOut, world, parts, canTimeOut),
     ]
   },
-} satisfies Readonly<Record<string, (world: World, parts: Parts) => Groups>>
+}
+
+/** One more than the highest number that a server has for x, in its log or among its values. */
+function newValue({ servers }: World): string {
+  const values = Object.values(servers).flatMap((slot) => [
+    slot.server === null ? undefined : get(slot.server.store.values, 'x'),
+    ...entriesOf(logOf(slot))
+      .map(operationIn)
+      .map((each) => (each?.type === 'put' ? each.value : undefined)),
+  ])
+  return String(1 + Math.max(0, ...values.map(Number).filter(Number.isSafeInteger)))
+}
 
 /** Where two servers lead, the user chooses between them. Without roles in the picture, the newest one gets the command. */
 function toEachLeader(
@@ -69,8 +83,7 @@ function toEachLeader(
  */
 function clientIn(world: World): { readonly client: string; readonly serial: number } | null {
   const hasSession = Object.values(world.servers).some(
-    ({ server }) =>
-      server !== null && [...entries(server.store.sessions)].some(([id]) => id === 'A'),
+    ({ server }) => server !== null && get(server.store.sessions, 'A') !== undefined,
   )
   return hasSession ? { client: 'A', serial: world.count + 1 } : null
 }

@@ -63,16 +63,6 @@ export function createTraffic(
   const lostDrawingOf = (flight: InFlight, world: World, isDot: boolean) =>
     drawingOf(flight, { isDot, isNamed: false, loss: lossOf(flight, world) ?? 'dropped' })
   const subject = step.isAtMoment === true ? step.subject : undefined
-  function struckIn({ world, lost }: ClusterState, perMille: number): readonly InFlight[] {
-    // A question hides what has changed, but its text may speak of a lost message.
-    const hasStep = step.before !== null || (spec.isAsking && step.from > 0)
-    if (world === null || !hasStep || !spec.parts.has('messages')) return []
-    // While time runs, a message first flies to where it is lost.
-    const ended = lost.filter(
-      ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.6,
-    )
-    return lostInStep(ended, step.from, step.subject, world)
-  }
   const decidingIn = decidingMessages(step, spec)
   // A lesson that was made from a run has the sandbox's plain words.
   const hasNames = isOnSlide && spec.parts.has('names') && spec.kind !== 'recordedLesson'
@@ -105,7 +95,7 @@ export function createTraffic(
       },
       lost() {
         if (world.perMille > 100) return []
-        const struck = struckIn(state, perMille)
+        const struck = struckIn(state, perMille, step, spec)
         return lost
           .flatMap(({ flight, isRandom }) => (isRandom && !struck.includes(flight) ? flight : []))
           .filter((flight) => isCrossShown(flight, world.at))
@@ -113,10 +103,29 @@ export function createTraffic(
       },
       ended: () => [
         ...arrived,
-        ...struckIn(state, perMille).map((flight) => lostDrawingOf(flight, world, false)),
+        ...struckIn(state, perMille, step, spec).map((flight) =>
+          lostDrawingOf(flight, world, false),
+        ),
       ],
     }
   }
+}
+
+/** The lost messages that stay in the step's picture. */
+function struckIn(
+  { world, lost }: ClusterState,
+  perMille: number,
+  step: Step,
+  spec: PictureSpec,
+): readonly InFlight[] {
+  // A question hides what has changed, but its text may speak of a lost message.
+  const hasStep = step.before !== null || (spec.isAsking && step.from > 0)
+  if (world === null || !hasStep || !spec.parts.has('messages')) return []
+  // While time runs, a message first flies to where it is lost.
+  const ended = lost.filter(
+    ({ flight, isRandom }) => !isRandom || perMille === 0 || partGone(flight, world.at) >= 0.6,
+  )
+  return lostInStep(ended, step.from, step.subject, world)
 }
 
 /** Flying words can't keep clear of each other, so there are no more of them than servers. Those of an election always fly. */
