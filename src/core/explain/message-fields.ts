@@ -158,7 +158,7 @@ function detailsOf(message: Message): MessageDetails<Message> {
 }
 
 /** The name of each read mode. */
-export const readWords: Readonly<Record<ReadMode, string>> = {
+const readWords: Readonly<Record<ReadMode, string>> = {
   log: 'through the log',
   readIndex: 'ReadIndex',
   lease: 'lease',

@@ -27,7 +27,7 @@ it('a read says how it was answered', async () => {
   for (const [line, result] of [
     ['put x 7', /committed/u],
     ['get x', /^S\d: x=7, by ReadIndex, [\d.]+ ms$/u],
-    ['get x lease', /^S\d: x=7, by lease, [\d.]+ ms$/u],
+    ['get x lease', /^S\d: x=7, lease requested, [\d.]+ ms$/u],
     ['get x log', /^S\d: x=7, committed at index \d+, [\d.]+ ms$/u],
     ['get x local @S2', /^S\d: x=7, which may be old, [\d.]+ ms$/u],
     ['get x soon', /The read mode is log, readindex, lease/u],

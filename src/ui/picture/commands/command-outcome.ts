@@ -1,5 +1,4 @@
 import { canSend } from '../../../core/explain/contact'
-import { readWords } from '../../../core/explain/message-fields'
 import { describeOperation, describeResult } from '../../../core/explain/operation-words'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { peerName } from '../../../core/explain/words'
@@ -148,10 +147,16 @@ function answerParts(
   if (result.type !== 'done') return []
   const { mode, reply } = result
   const ms = (at - submittedAt) / 1000
-  const how = mode === 'log' ? `committed${index === null ? '' : ` at index ${index}`}` : null
+  const how = {
+    log: `committed${index === null ? '' : ` at index ${index}`}`,
+    readIndex: 'by ReadIndex',
+    // The reply does not say whether the leader had a lease, or asked a majority after all.
+    lease: 'lease requested',
+    local: null,
+  }
   return [
     operation.type === 'put' && reply.type === 'ok' ? null : describeResult(operation, result),
-    mode === 'log' || mode === 'local' ? how : `by ${readWords[mode]}`,
+    how[mode],
     `${ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`,
   ].filter((part) => part !== null)
 }
