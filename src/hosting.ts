@@ -11,13 +11,24 @@ import { keepThreadScripts } from './runtime/cluster/live/thread-scripts'
 export function loadRest(): void {
   // The build adds this tag, see `scripts/site-build.ts`.
   const later = document.querySelector('meta[name=later]')?.getAttribute('content') ?? ''
-  for (const file of later.split(' ').filter((name) => name !== '')) {
-    const link = document.createElement('link')
-    link.rel = file.endsWith('.css') ? 'stylesheet' : 'modulepreload'
-    link.href = file
-    document.head.append(link)
+  const files = later.split(' ').filter((name) => name !== '')
+  async function loadInTurn(): Promise<void> {
+    for (let file = files.shift(); file !== undefined; file = files.shift()) await loadFile(file)
   }
   keepThreadScripts().catch(() => {})
+  for (let i = 0; i < filesAtOnce; i++) void loadInTurn()
+}
+
+/** More would take all of a browser's six connections, and what the user asks for would wait behind the whole site. */
+const filesAtOnce = 3
+
+/** Resolves once the file has loaded or failed. */
+function loadFile(href: string): Promise<unknown> {
+  return new Promise((resolve) => {
+    const rel = href.endsWith('.css') ? 'stylesheet' : 'modulepreload'
+    const link = document.createElement('link')
+    document.head.append(Object.assign(link, { rel, href, onload: resolve, onerror: resolve }))
+  })
 }
 
 /**
