@@ -9,6 +9,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { titleOfRun } from '../../../playground/store/title-of-run'
 import { demoIn, linkOf, whatIfIn } from '../../../route'
 import { usualParts } from '../../../runtime/scenario/language/picture-parts'
+import { busyStoreOf } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useStory } from '../../actions/playback/use-story'
 import { useShortcuts } from '../../actions/use-shortcuts'
@@ -20,6 +21,7 @@ import type { Step } from '../../picture/layout/stage-context'
 import { useStoryStep } from '../../picture/stage/world/StepMarks'
 import { ScreenTitle } from '../screen/ScreenTitle'
 import { DemoBar, DemoHeading } from './DemoBar'
+import { plainSentence } from './plain-sentence'
 import { specOfTalk, stepOfFrame, TalkLayout } from './TalkLayout'
 import { talks, useTalk } from './use-talk'
 import { WhatIfBar } from './WhatIfBar'
@@ -41,22 +43,25 @@ export function TalkPage() {
   const isWhatIf = whatIfIn(link) !== null
   const [offeredAt, setOfferedAt] = useState<string | null>(null)
   if (offeredAt !== null && offeredAt !== link) setOfferedAt(null)
+  const busyText = useStore(busyStoreOf(cluster))
   const hasActions = isWhatIf || offeredAt === link
   const player = useTalk(talk.frames, isWhatIf ? null : link)
   const frame = player.isAtFrame ? talk.frames[player.index] : undefined
   const [tryIt] = useState(() => (demo === undefined ? savedInEntry().tryIt : null))
-  const spec = useMemo(() => specOf(talk, isWhatIf, tryIt?.parts), [talk, isWhatIf, tryIt])
+  const spec = useMemo(() => specOf(talk, hasActions, tryIt?.parts), [talk, hasActions, tryIt])
   const story = useToldStory(spec, isWhatIf, tryIt?.event)
   const step = useMemo(() => frame && stepOfFrame(frame), [frame])
   const { isReplaying } = usePlayback()
   const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
   // Until the first action, the keys turn the demo's frames, and put the actions away.
   function move(to: Move): void {
+    if (busyText !== null) return
     setOfferedAt(null)
     player.move(to)
   }
   useShortcuts(isWhatIf ? undefined : hasActions ? { move } : player)
   useEffect(() => viewStore.setState({ grain: 'step' }), [viewStore])
+  const sentence = frame === undefined ? story.sentence : hasActions ? invitation : frame.sentence
   const isEnd = player.index === 0 || player.index === talk.frames.length - 1
   return (
     <TalkLayout
@@ -70,7 +75,7 @@ export function TalkPage() {
       }
       spec={spec}
       step={step ?? story.step}
-      sentence={frame === undefined ? story.sentence : hasActions ? invitation : frame.sentence}
+      sentence={busyText ?? sentence}
       isMarked={!hasActions && frame !== undefined && isEnd}
       isMoving={player.isMoving}
       isJump={frame === undefined ? isJump : !player.hasMotion}
@@ -86,8 +91,8 @@ export function TalkPage() {
 }
 
 /** Time runs in a “what if”, so it has timers. That of a lesson has only the parts that the learner has met. */
-function specOf(talk: Talk, isWhatIf: boolean, met: readonly string[] | undefined): PictureSpec {
-  const all = isWhatIf ? [...talk.parts, 'timers' as const] : talk.parts
+function specOf(talk: Talk, hasActions: boolean, met: readonly string[] | undefined): PictureSpec {
+  const all = hasActions ? [...talk.parts, 'timers' as const] : talk.parts
   return specOfTalk({ ...talk, parts: all.filter((part) => met?.includes(part) ?? true) })
 }
 
@@ -96,13 +101,15 @@ function specOf(talk: Talk, isWhatIf: boolean, met: readonly string[] | undefine
  * began, or since a lesson has handed over its own.
  */
 function useToldStory({ parts }: PictureSpec, isWhatIf: boolean, handedOverAt: number | undefined) {
-  const { debugStore } = useStores()
+  const { clusterStore, debugStore } = useStores()
+  const plain = useFrameStore(clusterStore, ({ world }) =>
+    world === null || parts.has('terms') ? null : plainSentence(world, parts),
+  )
   const base = useFrameStore(debugStore, (state) => shownBranch(state).base)
   const { steps, current } = useStory()
   const step = useStoryStep()
   const { text } = useShownSentence()
   const isNew = (steps[current]?.event ?? 0) > (handedOverAt ?? base)
   if (isWhatIf && !isNew) return { step: unmarked, sentence: invitation }
-  // The story speaks of leaders, terms and majorities.
-  return parts.has('terms') ? { step, sentence: text } : { step: unmarked, sentence: invitation }
+  return plain === null ? { step, sentence: text } : { step: unmarked, sentence: plain }
 }

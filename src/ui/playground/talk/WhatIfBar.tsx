@@ -1,11 +1,12 @@
 import { Fragment, useEffect, useRef } from 'react'
+import { useStore } from 'zustand'
 
 import type { Request } from '../../../core/world/request'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { setPresenting } from '../../../playground/store/navigate'
 import { showPanel } from '../../actions/page-actions'
-import { moveThroughRun } from '../../actions/playback/use-move'
+import { busyStoreOf, moveThroughRun } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
 import { MoveButton } from '../../controls/time/TimeBar'
@@ -29,6 +30,7 @@ interface WhatIfBarProps {
 /** Four plain actions, the keys through time, and the way back. */
 export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
   const moves = useMoves()
+  const isBusy = useStore(busyStoreOf(useStores().cluster)) !== null
   useReplay(usePlayback())
   const actions = useRef<HTMLDivElement>(null)
   // The button that has led here is gone.
@@ -55,7 +57,7 @@ export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
         <WayButton action={timeActions.copyToSandbox} className="btn" data-copy />
         <WayButton action={timeActions.backToSource} className="btn ink" />
         {onLeave !== null && (
-          <button type="button" className="btn ink" onClick={onLeave}>
+          <button type="button" className="btn ink" disabled={isBusy} onClick={onLeave}>
             Back to the demo
           </button>
         )}
@@ -68,6 +70,7 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
   const { cluster, clusterStore, viewStore } = useStores()
   const { run } = useRequest('notice')
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
+  const busyText = useStore(busyStoreOf(cluster))
   if (world === null) return null
   function showWholeRun(): void {
     viewStore.setState({ grain: 'substep' })
@@ -83,7 +86,8 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
           {group.map(({ label, note, whyNot, requests }) => (
             <MenuItem
               key={label}
-              {...{ label, note, whyNot }}
+              {...{ label, note }}
+              whyNot={busyText ?? whyNot}
               onChoose={() => run(() => act(cluster, requests))}
             />
           ))}
@@ -102,7 +106,7 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
 /** A fault is a step of the story by itself. A command or a timeout runs on until it has one. */
 async function act(cluster: Debugger, requests: readonly Request[]): Promise<void> {
   // Otherwise a request that the demo makes too would only lead on in the demo.
-  if (shownBranch(cluster.state()).origin === 'opened') await cluster.fork()
+  if (shownBranch(cluster.state()).origin === 'opened') await beginWhatIf(cluster)
   const answers = requests.map((request) => cluster.request(request))
   // A command's answer may need time to pass.
   await Promise.race([Promise.all(answers), cluster.settled()])
@@ -111,4 +115,10 @@ async function act(cluster: Debugger, requests: readonly Request[]): Promise<voi
     ({ type }) => type === 'put' || type === 'get' || type === 'timeout',
   )
   if (needsTime && !cluster.isPlaying()) await moveThroughRun(cluster, 'nextStep')
+}
+
+/** The first action starts the servers' workers, which takes a while on a slow line. */
+async function beginWhatIf(cluster: Debugger): Promise<void> {
+  busyStoreOf(cluster).setState('One moment: the servers are starting.')
+  await cluster.fork().finally(() => busyStoreOf(cluster).setState(null))
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
 import type { OpenedApp } from '../../app/testing/open-app'
 import {
@@ -93,6 +93,20 @@ describe('What if…', () => {
     expect(location.hash).toBe('#/demo/figure-8')
   })
 
+  it('says that the servers are starting, and offers nothing else meanwhile', async () => {
+    const app = await openAt('write', 1)
+    const fork = app.cluster.fork.bind(app.cluster)
+    let start = () => {}
+    const started = new Promise<void>((resolve) => (start = resolve))
+    vi.spyOn(app.cluster, 'fork').mockImplementationOnce(() => started.then(() => fork()))
+    await app.press('What if…')
+    await choose(app, 'Crash', 'Crash S4')
+    await says(/^One moment/u)
+    expect(textsOf('[data-actions] :disabled')).toEqual(['Back to the demo'])
+    start()
+    await says(/^S4 crashes/u)
+  })
+
   it('begins a branch also for what the demo does next', async () => {
     const app = await openAt('retry', 1)
     await app.press('What if…')
@@ -129,6 +143,7 @@ describe('Try it', () => {
     await app.press('Crash')
     expect(textsOf('[role=menu]').join()).not.toContain('leader')
     await app.press('Restart S4')
+    await says('All servers run. You can write.')
     await app.press('More', await one('[aria-label=Actions]'))
     await becomes(menuItems, ['Read x', 'The whole run in detail'])
     await choose(app, 'Write', 'Write x=2')

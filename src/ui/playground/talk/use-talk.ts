@@ -40,6 +40,7 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
   const shown = useFrameStore(debugStore, (state) => placeIn(frames, state))
+  const isForked = useFrameStore(debugStore, (state) => shownBranch(state).origin !== 'opened')
   const [turn, setTurn] = useState(() => savedTurn(link, frames))
   const [isPlaying, setPlaying] = useState(false)
   const [lastLink, setLastLink] = useState(link)
@@ -61,10 +62,11 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
     return () => motion.abort()
   }, [turn, frames, cluster, run])
   useEffect(() => {
+    // A “what if” has its branch before its address, and the way back needs the frame that it has left.
+    if (link === null || isForked) return
     // After a microtask, because a new address is written in one.
-    if (link !== null)
-      queueMicrotask(() => saveInEntry({ frame: isAtFrame ? { link, index } : null }))
-  }, [link, index, isAtFrame])
+    queueMicrotask(() => saveInEntry({ frame: isAtFrame ? { link, index } : null }))
+  }, [link, index, isAtFrame, isForked])
 
   function turnTo(to: number, hasMotion = false): void {
     if (to in frames) setTurn({ index: to, hasMotion, isOver: false })
