@@ -40,7 +40,7 @@ async function start(file: string): Promise<void> {
   const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
   const route = parseRoute(location.hash)
   // On a slow network, the app's files would otherwise crowd the still out.
-  if (route !== null && !isOtherPage(new URL(location.href).searchParams))
+  if (route !== null && !isOtherPage(new URL(location.href).searchParams, route.page))
     await Promise.race([
       requestStills(route).catch(() => {}),
       new Promise((resolve) => setTimeout(resolve, stillWaitMs)),

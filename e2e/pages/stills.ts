@@ -17,7 +17,8 @@ export async function expectStillsToTurn(page: Page, site: string): Promise<void
 
 async function turnDemo(page: Page, site: string): Promise<void> {
   const [learn, view] = [new Learn(page), new Screen(page)]
-  const sendApp = await openWithoutApp(page, `${site}#/demo/write`)
+  // The address as a teacher copies it from an open demo.
+  const sendApp = await openWithoutApp(page, `${site}?present#/demo/write`)
   await learn.turnEarly('Next', 'Client A asks for')
   await learn.turnEarly('Next', 'Two of five are not enough')
   await learn.turnEarly('Back', 'Client A asks for')

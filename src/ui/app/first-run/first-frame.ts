@@ -12,8 +12,10 @@ export function isGreeted({ hash, searchParams }: URL): boolean {
   return !isRouteLike(hash) && !isOtherPage(searchParams) && searchParams.get('greeting') !== 'off'
 }
 
-export function isOtherPage(parameters: URLSearchParams): boolean {
-  return ['bench', 'embed', 'present', 'preview', 'server'].some((name) => parameters.has(name))
+/** A link is presented only once it is open, and a demo's address gets `present` by itself. */
+export function isOtherPage(parameters: URLSearchParams, page?: unknown): boolean {
+  if (parameters.has('present') && page !== 'link') return true
+  return ['bench', 'embed', 'preview', 'server'].some((name) => parameters.has(name))
 }
 
 /**
@@ -35,14 +37,11 @@ export function showFirstFrame(address: URL): boolean {
 }
 
 /** Replaces the first page. Returns false if the address leads to no run. */
-function showWaiting(frame: HTMLElement, { hash, search }: URL, mode: unknown): boolean {
+function showWaiting(frame: HTMLElement, { hash, searchParams }: URL, mode: unknown): boolean {
   const place = isRouteLike(hash) ? parseRoute(hash)?.page : (mode ?? 'sandbox')
-  const parameters = new URLSearchParams(search)
-  // A link is presented only once it is open.
-  if (place === 'link') parameters.delete('present')
   const waiting = frame.querySelector<HTMLTemplateElement>('template[data-waiting]')?.content
   const hasRun = place === 'link' || place === 'sandbox' || place === 'debug'
-  if (!hasRun || isOtherPage(parameters) || waiting === undefined) return false
+  if (!hasRun || isOtherPage(searchParams, place) || waiting === undefined) return false
   if (place !== 'link') waiting.querySelector('h1')?.replaceChildren('Starting your cluster…')
   frame.querySelector('main')?.replaceWith(waiting)
   frame.dataset['returning'] = ''
