@@ -36,15 +36,9 @@ const speed = 0.3
 
 const demo: PageWithRun = {
   name: 'a demo',
-  fragment: '#/demo/write?panel=story',
+  fragment: '#/demo/write',
   opens: { ...another('review', 5, { x: '1' }), isOwnLive: true },
   pending: { x: '2' },
-  sign: (view) => view.button('Stop presenting'),
-}
-const talk: PageWithRun = {
-  name: 'a talk',
-  fragment: '#/demo/write',
-  opens: demo.opens,
   sign: (view) => view.button('What if…'),
 }
 const lesson: PageWithRun = {
@@ -55,7 +49,6 @@ const lesson: PageWithRun = {
 }
 const pages: readonly PageWithRun[] = [
   demo,
-  talk,
   {
     name: 'a shared run',
     fragment: link.slice(link.indexOf('#')),
@@ -163,7 +156,7 @@ test('on the lists of lessons and demos, a script has the own cluster', async ({
 
   for (const [list, card, page] of [
     ['#/learn', 'One server', lesson],
-    ['#/demos', 'A split vote', talk],
+    ['#/demos', 'A split vote', demo],
   ] as const)
     await test.step(list, async () => {
       await script.go(list)

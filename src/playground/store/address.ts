@@ -3,16 +3,7 @@ import * as v from 'valibot'
 import type { Request } from '../../core/world/request'
 import { addNotice, dismissNotices, type NoticeStore } from './cluster-store'
 import { withPage } from './navigate'
-import {
-  formatRoute,
-  isRouteLike,
-  linkOf,
-  modeOf,
-  parseRoute,
-  whatIfIn,
-  withoutWhatIf,
-  type Page,
-} from '../../route'
+import { formatRoute, isRouteLike, modeOf, parseRoute, whatIfIn, type Page } from '../../route'
 import { grains, type DialogName, type ViewState, type ViewStore } from './selection-store'
 
 /**
@@ -80,8 +71,7 @@ export function followAddress(view: ViewStore, notices: NoticeStore, isFrame = f
   read(true)
   addEventListener('popstate', () => read(false))
   view.subscribe(({ route }, before) => {
-    if (isAnotherPlace(before.route, route) && !areOfOneWhatIf(before.route, route))
-      clearNotices(notices)
+    if (isAnotherPlace(before.route, route)) clearNotices(notices)
     // One move may close a dialog and open a page.
     queueMicrotask(write)
   })
@@ -115,13 +105,6 @@ function addressWithoutStep(page: Page): string {
 /** A link's entry goes to the page that it opens. */
 function isAnotherPlace(from: Page, to: Page): boolean {
   return from.page !== 'link' && addressWithoutStep(from) !== addressWithoutStep(to)
-}
-
-/** A fork of a “what if” has another address, but a lesson's task goes on in it. */
-function areOfOneWhatIf(from: Page, to: Page): boolean {
-  const [left, entered] = [linkOf(from) ?? '', linkOf(to) ?? '']
-  const areWhatIfs = whatIfIn(left) !== null && whatIfIn(entered) !== null
-  return areWhatIfs && withoutWhatIf(left) === withoutWhatIf(entered)
 }
 
 function addressOf(fragment: string, { route }: ViewState): string {

@@ -74,8 +74,7 @@ function talkOf(stores: Stores, lesson: StepKeys | undefined, perform: Perform):
   const isDemo = demoIn(linkOf(route) ?? '') !== null
   if (lesson === undefined && !isPresenting && !isDemo) return null
   const state = keyStateOf(stores)
-  const isWatched =
-    lesson === undefined ? isDemo && state.takenOver === null : lesson.isWatched === true
+  const isWatched = isDemo ? state.takenOver === null : lesson?.isWatched === true
   function turn(to: Turn): void {
     setRefusal(stores.clusterStore, null)
     if (lesson !== undefined) lesson.move(to)

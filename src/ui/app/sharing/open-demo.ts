@@ -19,7 +19,16 @@ export async function openDemo(link: string, stores: Stores): Promise<void> {
   const [question] = talk.frames
   // A frame in another page has no talk.
   const opensTalk = stores.place !== undefined && isTalk(pageOfRun(link)) && earlier === null
-  if (opensTalk && question !== undefined) await stores.cluster.goTo(question.world.count)
+  // Scripts rely on a demo's first step having happened.
+  const isForScript = new URLSearchParams(location.search).get('greeting') === 'off'
+  if (opensTalk && !isForScript && question !== undefined)
+    await stores.cluster.goTo(question.world.count)
+}
+
+/** Gives a “what if” that is reopened the picture of its demo. */
+export async function restoreTalk(link: string, { cluster }: Stores): Promise<void> {
+  const demo = findDemo(demoIn(link))
+  if (demo !== undefined) talks.set(cluster, await recordDemo(demo))
 }
 
 /** Releases up to 0.4.0 saved a demo's moment as that of a branch. */

@@ -6,6 +6,7 @@ import { kindOf, outline } from '../../../course/lesson/outline'
 import { saveInEntry } from '../../../playground/store/address'
 import { takeOverLesson } from '../../../playground/store/what-if'
 import { sections } from '../../../route'
+import { usualParts } from '../../../runtime/scenario/language/picture-parts'
 import { Source } from './Glossary'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -133,7 +134,9 @@ export function TryItButton({
   function tryIt(): void {
     const { goal, steps, title } = player.lesson
     if (goal !== null) return player.goTo(1)
-    const met = steps.slice(0, index + 1).flatMap(({ parts }) => [...parts])
+    // A part on request explains one step, so an earlier step's is not carried along.
+    const seen = steps.slice(0, index + 1).map(({ parts }) => [...parts])
+    const met = [...seen.flat().filter((part) => usualParts.has(part)), ...(seen.at(-1) ?? [])]
     const event = stores.clusterStore.getState().world?.count ?? 0
     // An address that was typed has begun a new history entry, without the title.
     saveInEntry({ lessonTitle: title, tryIt: { event, parts: [...new Set(met)] } })

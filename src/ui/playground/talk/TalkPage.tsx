@@ -8,7 +8,7 @@ import { savedInEntry } from '../../../playground/store/address'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { titleOfRun } from '../../../playground/store/title-of-run'
 import { demoIn, linkOf, whatIfIn } from '../../../route'
-import { usualParts } from '../../../runtime/scenario/language/picture-parts'
+import { picturePartNames, usualParts } from '../../../runtime/scenario/language/picture-parts'
 import { busyStoreOf } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useStory } from '../../actions/playback/use-story'
@@ -26,7 +26,7 @@ import { specOfTalk, stepOfFrame, TalkLayout } from './TalkLayout'
 import { talks, useTalk } from './use-talk'
 import { WhatIfBar } from './WhatIfBar'
 
-/** A lesson has no talk, and nor has a “what if” after a reload. */
+/** A lesson has no talk. */
 const noTalk: Talk = { frames: [], clients: 2, parts: [...usualParts] }
 const unmarked: Step = { from: Infinity, before: null }
 const invitation = 'Your turn. Change something, and see what Raft does.'
@@ -59,6 +59,10 @@ export function TalkPage() {
     setOfferedAt(null)
     player.move(to)
   }
+  function offerActions(): void {
+    player.stop()
+    setOfferedAt(link)
+  }
   useShortcuts(isWhatIf ? undefined : hasActions ? { move } : player)
   useEffect(() => viewStore.setState({ grain: 'step' }), [viewStore])
   const sentence = frame === undefined ? story.sentence : hasActions ? invitation : frame.sentence
@@ -84,7 +88,7 @@ export function TalkPage() {
       {hasActions ? (
         <WhatIfBar parts={spec.parts} onLeave={isWhatIf ? null : () => setOfferedAt(null)} />
       ) : (
-        <DemoBar {...player} frames={talk.frames.length} onWhatIf={() => setOfferedAt(link)} />
+        <DemoBar {...player} frames={talk.frames.length} onWhatIf={offerActions} />
       )}
     </TalkLayout>
   )
@@ -92,8 +96,9 @@ export function TalkPage() {
 
 /** Time runs in a “what if”, so it has timers. That of a lesson has only the parts that the learner has met. */
 function specOf(talk: Talk, hasActions: boolean, met: readonly string[] | undefined): PictureSpec {
-  const all = hasActions ? [...talk.parts, 'timers' as const] : talk.parts
-  return specOfTalk({ ...talk, parts: all.filter((part) => met?.includes(part) ?? true) })
+  if (met !== undefined)
+    return specOfTalk({ ...talk, parts: picturePartNames.filter((part) => met.includes(part)) })
+  return specOfTalk({ ...talk, parts: hasActions ? [...talk.parts, 'timers'] : talk.parts })
 }
 
 /**

@@ -59,6 +59,13 @@ describe('a demo', () => {
     await says(/^S3 has three of five votes/u)
   })
 
+  it('is turned by Enter also while a message is selected', async () => {
+    const app = await openAt('election', 5)
+    await app.user.click(await one('[data-message] button'))
+    await app.user.keyboard('{Enter}')
+    await becomes(() => textsOf('nav .vh')[0]?.split(' ')[0], '7')
+  })
+
   it('keeps its frame through a reload, also in the other ending', async () => {
     const app = await openAt('figure-8', 6)
     await becomes(() => history.state.frame?.index, 6)
@@ -151,6 +158,13 @@ describe('Try it', () => {
     await seesTexts('[data-entry^="S1:"]', ['x=1', 'x=2'])
     expect(textsOf('main').join()).not.toMatch(/term|leader|majority|copies|session/u)
     expect(app.cluster.isPlaying()).toBe(false)
+  })
+
+  it('has the parts that its step shows on request', async () => {
+    const app = await openSlides('#/learn/sessions/end')
+    await app.press('Try it yourself')
+    await says(invitation)
+    expect(textsOf('main').join()).toContain('notes sessions values')
   })
 
   it('tells the story once the lesson has its words, also when it is reopened', async () => {

@@ -26,6 +26,7 @@ export interface TalkPlayer {
   readonly move: (to: Move) => void
   /** Starts or stops turning the frames by themselves. */
   readonly toggleMotion: () => void
+  readonly stop: () => void
 }
 
 /** The latest move to a frame. */
@@ -87,7 +88,9 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
   }, [sentenceToRead])
 
   const toggleMotion = () => setPlaying(!isPlaying)
-  return { index, isAtFrame, isMoving, hasMotion: turn?.hasMotion ?? false, move, toggleMotion }
+  const stop = () => setPlaying(false)
+  const hasMotion = turn?.hasMotion ?? false
+  return { index, isAtFrame, isMoving, hasMotion, move, toggleMotion, stop }
 }
 
 /** The way to the frame that the history entry has for a link. The stills' pager may have turned to it while the app was loading. */
