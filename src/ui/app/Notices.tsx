@@ -1,8 +1,6 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 
 import { shownName } from '../../core/invariants/shown-name'
-import { allowsLeases } from '../../core/raft/index'
-import type { Request } from '../../core/world/request'
 import { dismissNotices } from '../../playground/store/cluster-store'
 import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { speak } from '../../playground/store/spoken-store'
@@ -13,6 +11,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import styles from './Notices.module.css'
+import { StickinessOffer } from './StickinessOffer'
 
 const shown = 2
 
@@ -50,7 +49,7 @@ export function Notices() {
       aria-label={newest.length > 0 ? 'Notices' : undefined}
     >
       {!isLesson && !showsOtherServers && <Alarm />}
-      {!isLesson && !showsOtherServers && <LeaseOffer key={place?.visit} />}
+      {!isLesson && !showsOtherServers && <StickinessOffer key={place?.visit} />}
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />
@@ -73,41 +72,6 @@ function useSpokenNotice(notice: Notice | undefined): void {
     said.current.add(notice)
     speak(notice.text, 'notice')
   }, [notice])
-}
-
-const noLease =
-  'A lease needs leader stickiness, which is off. So the leader confirms this read with a majority.'
-
-/** Says why the user's lease read has no lease, until the user's next act. */
-function LeaseOffer() {
-  const { cluster, clusterStore } = useStores()
-  const { send } = useRequest('notice')
-  const [act, setAct] = useState<Request | null>(null)
-  useEffect(() => cluster.subscribeToActs(setAct), [cluster])
-  const options = useFrameStore(clusterStore, ({ world }) => world?.options)
-  const isShown =
-    act?.type === 'get' &&
-    options !== undefined &&
-    (act.mode ?? options.reads) === 'lease' &&
-    !allowsLeases(options)
-  useEffect(() => {
-    if (isShown) speak(noLease, 'notice')
-  }, [isShown])
-  if (!isShown) return null
-  return (
-    <div className={styles.notice} data-kind="info">
-      <Icon name="help" />
-      <p>{noLease}</p>
-      <button
-        type="button"
-        className="btn"
-        onClick={() => send({ type: 'setOptions', options: { sticky: true } })}
-      >
-        Switch it on
-      </button>
-      <CloseButton label={`Dismiss: ${noLease}`} onClick={() => setAct(null)} />
-    </div>
-  )
 }
 
 /** Reports a broken invariant, or a replay that differs from the workers. Nothing else interrupts the user. */

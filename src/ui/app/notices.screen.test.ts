@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { unchosenOptions } from '../../core/raft/index'
+import { paperOptions, unchosenOptions } from '../../core/raft/index'
 import { s1 } from '../../core/server/testing/servers'
 import { plainHeader } from '../../core/world/testing/header'
 import { addNotice } from '../../playground/store/cluster-store'
@@ -44,6 +44,16 @@ describe('notices', () => {
     await app.press('Switch it on')
     await seesTexts('p', [])
     expect(app.clusterStore.getState().world?.options.sticky).toBe(true)
+  })
+
+  it('offer to end stickiness after a timeout in a cluster of an earlier release', async () => {
+    const header = { ...plainHeader, options: paperOptions }
+    const app = await openApp('#/sandbox', { header, only: createElement(Notices) })
+    await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    await seesTexts('p', [expect.stringMatching(/^Leader stickiness is on/u)])
+    await app.press('Switch it off')
+    await seesTexts('p', [])
+    expect(app.clusterStore.getState().world?.options.sticky).toBe(false)
   })
 
   it('about a server are left out while the past is shown', async () => {
