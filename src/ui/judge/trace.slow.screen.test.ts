@@ -442,8 +442,8 @@ describe('a file', () => {
     expect(ranges).toMatchInlineSnapshot(`
       [
         "index 17 to 27 of 41",
-        "index 28 to 39 of 41",
-        "index 16 to 30 of 41",
+        "index 28 to 41 of 41",
+        "index 14 to 28 of 41",
         "index 1 to 15 of 41",
         "index 30 to 41 of 41",
         "index 17 to 27 of 41",

@@ -130,7 +130,8 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
 function opened(model: LogsModel): LogsModel {
   // A slide has no Follow, which would bring the words back.
   if (model.isSlide === true) return model
-  const wantedColumns = Math.max(wantedOpened, model.content.wantedColumns ?? 0)
+  // Otherwise a log that wants many columns anyway would spend the new room on a larger font.
+  const wantedColumns = Math.max(wantedOpened, (model.content.wantedColumns ?? 0) + 3)
   return { ...model, content: { ...model.content, wordsWidth: 0, wantedColumns } }
 }
 
