@@ -106,7 +106,7 @@ describe('what a person did at random, written down', () => {
     const lines = texts.join('').split('\n')
     const never = ['spare', 'seed', 'run', 'node', 'mark', 'fork', 'settle', 'part', 'release']
     const ofLessons =
-      'title about source level minutes pace say look ask right wrong goal lost par moves hint pick step show hide label skip order code suppose recording event'.split(
+      'title about source level minutes section pace say look ask right wrong goal lost par moves hint pick step show hide label skip order code suppose recording event'.split(
         ' ',
       )
     const words = new Set(lines.map((line) => line.split(' ')[0]))
