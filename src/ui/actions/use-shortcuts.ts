@@ -1,7 +1,7 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
 import type { Move } from '../../playground/debug/debugger'
-import { demoIn, linkOf } from '../../route'
+import { demoIn, isTalk, linkOf } from '../../route'
 import { setRefusal } from '../../playground/store/cluster-store'
 import { useStores, type Stores } from '../parts/stores'
 import { offerOf } from './action'
@@ -67,12 +67,12 @@ export function useShortcuts(steps?: StepKeys): void {
   }, [stores, perform])
 }
 
-/** A lesson, a demo and Present are talks. The sandbox by itself is none. */
+/** A lesson, a demo, their “what ifs” and Present are talks. The sandbox by itself is none. */
 function talkOf(stores: Stores, lesson: StepKeys | undefined, perform: Perform): Talk | null {
   const { route, selection } = stores.viewStore.getState()
   const { isPresenting } = route
   const isDemo = demoIn(linkOf(route) ?? '') !== null
-  if (lesson === undefined && !isPresenting && !isDemo) return null
+  if (lesson === undefined && !isPresenting && !isDemo && !isTalk(route)) return null
   const state = keyStateOf(stores)
   const isWatched = isDemo ? state.takenOver === null : lesson?.isWatched === true
   function turn(to: Turn): void {

@@ -71,6 +71,8 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
   const { run } = useRequest('notice')
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const busyText = useStore(busyStoreOf(cluster))
+  // Present has no header, where Share usually is.
+  const isPresenting = useStore(viewStore, ({ route }) => route.isPresenting)
   if (world === null) return null
   function showWholeRun(): void {
     viewStore.setState({ grain: 'substep' })
@@ -97,6 +99,9 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
         <>
           <hr />
           <MenuItem label="The whole run in detail" onChoose={showWholeRun} />
+          {isPresenting && (
+            <MenuItem label="Share…" onChoose={() => viewStore.setState({ dialog: 'share' })} />
+          )}
         </>
       )}
     </>

@@ -1,6 +1,8 @@
+import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { listed } from '../../../core/explain/words'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { bestConnected } from '../../../playground/story/facts/reach'
 import { isDown } from '../../actions/server-actions'
 import type { Parts } from '../../parts/picture-context'
 
@@ -8,16 +10,19 @@ import type { Parts } from '../../parts/picture-context'
 export function plainSentence(world: World, parts: Parts): string {
   const slots = Object.values(world.servers)
   const down = slots.filter(isDown).map(({ id }) => id)
-  const leader = leaderOf(world)
   const faults = [
     down.length === 0
       ? 'All servers run.'
       : `${listed(down, slots.length)} ${down.length === 1 ? 'is' : 'are'} down.`,
     world.links.cuts.length > 0 && 'Some links are cut.',
   ]
-  const [leads, waits] = parts.has('roles')
-    ? [`${leader} leads.`, 'Nobody leads.']
-    : ['You can write.', 'Writes have to wait.']
-  const next = leader === null ? `${waits} Press › to let time pass.` : leads
-  return [...faults, next].filter(Boolean).join(' ')
+  return [...faults, outlook(world, parts.has('roles'))].filter(Boolean).join(' ')
+}
+
+function outlook(world: World, hasRoles: boolean): string {
+  const leader = leaderOf(world)
+  if (whyNoCommit(world, null) === null) return hasRoles ? `${leader} leads.` : 'You can write.'
+  if (bestConnected(world) === null) return 'Too few can work together, so no write can finish.'
+  const obstacle = leader === null ? 'Nobody leads.' : `${leader} reaches too few others.`
+  return `${hasRoles ? obstacle : 'Writes have to wait.'} Press › to let time pass.`
 }

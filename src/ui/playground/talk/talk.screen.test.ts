@@ -114,6 +114,14 @@ describe('What if…', () => {
     await says(/^S4 crashes/u)
   })
 
+  it('can be shared, although Present has no header', async () => {
+    const app = await openAt('retry', 1)
+    await app.press('What if…')
+    await choose(app, 'Crash', 'Crash S2')
+    await choose(app, 'More', 'Share…')
+    await becomes(() => app.viewStore.getState().dialog, 'share')
+  })
+
   it('begins a branch also for what the demo does next', async () => {
     const app = await openAt('retry', 1)
     await app.press('What if…')
@@ -158,6 +166,18 @@ describe('Try it', () => {
     await seesTexts('[data-entry^="S1:"]', ['x=1', 'x=2'])
     expect(textsOf('main').join()).not.toMatch(/term|leader|majority|copies|session/u)
     expect(app.cluster.isPlaying()).toBe(false)
+  })
+
+  it('promises no write that cannot finish, and is turned by a clicker', async () => {
+    const app = await openSlides('#/learn/in-15-minutes/why-copies')
+    await app.press('Try it')
+    await choose(app, 'Cut', 'Isolate S1')
+    await says(/Writes have to wait/u)
+    await app.user.keyboard('{PageUp}')
+    await says(/^(?!.*links are cut)/u)
+    await choose(app, 'Crash', 'Crash S2')
+    await choose(app, 'Crash', 'Crash S3')
+    await says('S2, S3 and S4 are down. Too few can work together, so no write can finish.')
   })
 
   it('has the parts that its step shows on request', async () => {

@@ -186,7 +186,8 @@ export function serverChanges(before: World | null, world: World | null): Record
     const was = before?.servers[slot.id]
     if (was === undefined || slot.server === null) continue
     if (was.incarnation > 0 && slot.incarnation > was.incarnation) changes[slot.id] = 'restarted'
-    else if (isLeader(was) && !isLeader(slot)) changes[slot.id] = 'stepped down'
+    else if (isLeader(was) && slot.server.raft.role.type === 'follower')
+      changes[slot.id] = 'stepped down'
   }
   return changes
 }
