@@ -1,5 +1,4 @@
 import { lessonFile } from './pages/lesson-file'
-import { expectStillsToTurn } from './pages/stills'
 import { expect, test } from './pages/test'
 
 const election = lessonFile('first-leader')
@@ -140,12 +139,7 @@ for (const viewport of [
     expect(early.rowsWithWords).toBeGreaterThanOrEqual(rowsWithWords)
   })
 
-test('early pages are turned, and an exercise takes no notes before it can keep them', async ({
-  page,
-  learn,
-}) => {
-  await expectStillsToTurn(page, './?speed=0')
-  await page.goto('about:blank')
+test('an early exercise takes no notes before it can keep them', async ({ page, learn }) => {
   await learn.delayApp()
   await page.goto('./?speed=0#/learn/one-by-one', { waitUntil: 'commit' })
   const note = learn.earlyNote('Promise')

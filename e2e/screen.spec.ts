@@ -89,6 +89,7 @@ test.describe('to a new visitor', () => {
 
   test('the first button crashes the leader, and the page tells what follows', async ({
     raft,
+    learn,
     view,
   }) => {
     await raft.visit('./?speed=0.3')
@@ -102,6 +103,7 @@ test.describe('to a new visitor', () => {
     await expect(view.heading).toHaveText(/^The others elected S\d\. It is the new leader\.$/)
     await expect(view.leaders).toHaveCount(1)
     await expect(view.button('Raft in 15 minutes')).toBeFocused()
+    await learn.expectFewControls()
     expect(await view.axe()).toEqual([])
     await raft.page.keyboard.press('Enter')
     await expect(raft.page).toHaveURL(/#\/learn\/in-15-minutes/)

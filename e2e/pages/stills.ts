@@ -7,7 +7,7 @@ import { Screen } from './screen'
 const story = lessonFile('in-15-minutes')
 const election = lessonFile('first-leader')
 
-/** Turns a demo and the 15 minutes before the app has arrived, and expects the app to go on from there. */
+/** Turns a demo and the 15 minutes before the app has arrived, and expects the app to go on from there. `site` has a query. */
 export async function expectStillsToTurn(page: Page, site: string): Promise<void> {
   await test.step('a demo turns before the app, and What if… waits for it', () =>
     turnDemo(page, site))
@@ -18,7 +18,7 @@ export async function expectStillsToTurn(page: Page, site: string): Promise<void
 async function turnDemo(page: Page, site: string): Promise<void> {
   const [learn, view] = [new Learn(page), new Screen(page)]
   // The address as a teacher copies it from an open demo.
-  const sendApp = await openWithoutApp(page, `${site}?present#/demo/write`)
+  const sendApp = await openWithoutApp(page, `${site}&present#/demo/write`)
   await learn.turnEarly('Next', 'Client A asks for')
   await learn.turnEarly('Next', 'Two of five are not enough')
   await learn.turnEarly('Back', 'Client A asks for')

@@ -9,7 +9,6 @@ import type { Notice } from '../../runtime/cluster/cluster'
 import { CloseButton, Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRequest } from '../parts/use-request'
 import styles from './Notices.module.css'
 import { StickinessOffer } from './StickinessOffer'
 
