@@ -9,9 +9,10 @@ import { futuresPerMoment, sampleFutures } from '../../src/runtime/sim/fate/futu
 import { fuzzer } from './fuzzer'
 import { atMost, runParts, timed, type Result } from './runner'
 import { seek } from './seek'
+import { why } from './why'
 
-/* `npm run bench:core -- [PART…]` measures the core, the fuzzer and seeking in Node. */
-await runParts({ commands, fuzzer, fate, seek }, process.argv.slice(2))
+/* `npm run bench:core -- [PART…]` measures the core, the fuzzer, seeking and Why in Node. */
+await runParts({ commands, fuzzer, fate, seek, why }, process.argv.slice(2))
 
 /** Throws if the servers end with different states. */
 async function commands(): Promise<Result[]> {

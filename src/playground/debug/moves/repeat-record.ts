@@ -203,7 +203,7 @@ function newRules({ step, world }: Repetition, { server }: ServerSlot): readonly
 }
 
 /** An election timer that was started less than the shortest timeout ago can't have run out. */
-function mayFire(timer: Timer, { server, clock }: ServerSlot, at: Micros): boolean {
+export function mayFire(timer: Timer, { server, clock }: ServerSlot, at: Micros): boolean {
   if (timer !== 'election' || server === null) return true
   const { role, options } = server.raft
   if (role.type === 'leader') return false

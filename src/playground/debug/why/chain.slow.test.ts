@@ -116,8 +116,8 @@ describe('Figure 8 without its rule', () => {
     expect(await eventsOf(cluster, links)).toEqual([
       expect.stringContaining('S5 becameLeader(5)'),
       expect.stringContaining('voteGranted(S5)'),
+      // S1’s crash is no cause: S4 doesn’t hear it, so an election comes anyway.
       expect.stringContaining('S5 timedOut'),
-      expect.stringContaining('S1 crash'),
       expect.stringContaining('S1 committed(2)'),
     ])
     expect(links.at(-1)?.mistake?.note).toMatchInlineSnapshot(
@@ -177,7 +177,7 @@ it('the chain of a win ends at the crash before it, and has no mistake', async (
 })
 
 it('the chain of a stale read ends at the fault that keeps its server behind', async () => {
-  const missed = 'part S1,S2|S3\nput B x=2 @S1\nsettle\nget C x @S3 mode=local'
+  const missed = 'part S1,S2|S3\nput B x=2 @S1\nsettle\nhb S1\nsettle\nget C x @S3 mode=local'
   const cluster = await ran(`${elected}settle\n${missed}`)
   const links = await chainOfSymptom(cluster)
   expect(await eventsOf(cluster, links)).toEqual([
@@ -329,8 +329,9 @@ async function linksIn(name: string, title: string) {
   const { event, whyEvent = event } =
     story.findLast((step) => step.title.split('; ').includes(title)) ?? expect.unreachable()
   const source = {
-    events: async (at: number) => steps.filter((step) => step.event === at),
-    worldAt: async () => first,
+    events: async (from: number, to: number) =>
+      steps.filter(({ event }) => event >= from && event <= to),
+    worldAt: async (at: number) => steps.find(({ event }) => event === at)?.applied.world ?? first,
   }
   const timeline = steps.reduce(extendTimeline, newTimeline(first))
   const links = await chainOf(source, { id: name, timeline, earliest: 0 }, whyEvent, null)
@@ -482,7 +483,6 @@ it.each<[string, Fault[], string, RegExp]>([
     /^ClientResponse.*discard byHand/u,
   ],
   ['a frozen leader', [[isCopy, freeze]], 'is a retry', /S2 freeze/u],
-  ['a crash, and not a later partition', [[isCopy, restartAlone]], 'is committed', /S2 crash/u],
   ['its dropped request', [droppedRequest], 'is committed', /^ClientRequest.*discard byHand/u],
   [
     'the second of two drops',
@@ -497,6 +497,11 @@ it.each<[string, Fault[], string, RegExp]>([
     expect.stringMatching(/^C1 send/u),
     expect.stringMatching(cause),
   ])
+})
+
+it('a retry names neither of two faults that would each cause it', async () => {
+  const { chain } = await chainsAfter([[isCopy, restartAlone]], 'is committed')
+  expect(chain.at(-1)).toMatch(/^C1 send/u)
 })
 
 const isRound = ({ message }: InFlight) => message.type === 'AppendEntries' && message.round > 0

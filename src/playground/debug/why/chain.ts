@@ -3,18 +3,19 @@ import { ruleWords } from '../../../core/raft/rule-table'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { inSlices } from '../../../runtime/recording/in-slices'
-import { isYes } from '../../story/election-words'
 import type { Fact } from '../../story/facts/fact'
 import { factsAt } from '../../story/timeline/plot-versions'
 import type { MistakeMark } from '../../story/timeline/mark'
-import type { Timeline } from '../../story/timeline/timeline-data'
 import type { Branch, Debugger, Mistake } from '../debugger'
 import { findMistake, withRule, type Symptom } from './mistake'
+import { pathFrom, provedPath } from './path'
 
 /** One recorded decision on the way from an effect back to its cause. */
 export interface Link {
   readonly event: number
   readonly sentence: string
+  /** What a replay without it has shown, or that no replay has found a cause of it. */
+  readonly proof?: string | undefined
   /** Set for the mistake. Its note has the reason, and what the server does with the rule on. */
   readonly mistake?: Mistake & Omit<MistakeMark, 'symptomAt'> & { readonly note: string }
 }
@@ -47,9 +48,10 @@ export async function chainOf(
     ]
     mistake = await inSlices(findMistake({ first, steps, symptom }), onSlice)
   }
-  const later = causesFrom(timeline, event, subject).filter(
-    (at) => at > (mistake?.event ?? earliest),
-  )
+  const from = (mistake?.event ?? earliest) + 1
+  const trial = { cluster, branch: { id, timeline }, start: Math.max(start + 1, from), onSlice }
+  const path = pathFrom(timeline, event, subject).filter((each) => each.event >= from)
+  const { events: later, notes } = await provedPath(trial, path, mistake !== null)
   // A long chain keeps its end, which is the cause.
   const all = mistake === null ? later : [...later, mistake.event]
   const events = all.length > maxLinks ? all.toSpliced(maxLinks - 1, all.length - maxLinks) : all
@@ -58,7 +60,12 @@ export async function chainOf(
     const step = await stepAt(at)
     if (step === undefined) break
     if (at === mistake?.event) links.push(linkOf(mistake, await cluster.worldAt(at - 1, id), step))
-    else links.push({ event: at, sentence: textOf(step, factsAt(timeline.plot, at)) })
+    else
+      links.push({
+        event: at,
+        sentence: textOf(step, factsAt(timeline.plot, at)),
+        proof: notes.get(at),
+      })
   }
   return links
 }
@@ -71,48 +78,6 @@ function textOf(step: RecordedStep, facts: readonly Fact[]): string {
   if (step.applied.decisions.some((each) => each.type === 'committed' && each.stored < each.voters))
     texts.push('A leader counts only the copies that it knows of so far.')
   return [...new Set(texts)].join(' ')
-}
-
-/** An event, the latest cause of its main fact, and so on. */
-function causesFrom({ plot }: Timeline, event: number, subject?: string): readonly number[] {
-  const events: number[] = []
-  let explainsCommit = false
-  for (let at: number | undefined = event; at !== undefined;) {
-    const effect: number = at
-    events.push(effect)
-    const facts = factsAbout(subject, factsAt(plot, effect))
-    const commands = facts.filter((fact) => fact.type === 'command')
-    // The causes of a sending explain only why its command waits, and those of a wait don't explain a commit.
-    if (effect !== event && commands.some(({ isAct }) => isAct)) break
-    if (explainsCommit && commands.some(({ command }) => command.obstacle !== null)) break
-    explainsCommit = commands.some(({ stage }) => stage === 'committed')
-    const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
-    const main = caused.toSorted((a, b) => weightOf(a) - weightOf(b)).at(-1)
-    subject = main && subjectOf(main)
-    at = main?.causes.findLast((cause) => cause < effect)
-  }
-  return events
-}
-
-/** One event may serve several commands. A chain stays with its own. */
-function factsAbout(subject: string | undefined, facts: readonly Fact[]): readonly Fact[] {
-  if (subject === undefined || !facts.some((fact) => subjectOf(fact) === subject)) return facts
-  return facts.filter((fact) => [subject, undefined].includes(subjectOf(fact)))
-}
-
-export function subjectOf(fact: Fact): string | undefined {
-  if (fact.type === 'command') return fact.command.id
-  return fact.type === 'detail' ? fact.subject : undefined
-}
-
-/** One message may repair a log, bring a new entry, and tell of an older commit. They matter in that order. */
-function weightOf(fact: Fact): number {
-  const stage = 'stage' in fact ? fact.stage : null
-  // Which server a client tries next matters less than why it tries again.
-  if (stage === 'learned' || stage === 'asked') return 0
-  // A win leads to the vote that was just counted, and a voter to the candidate that it has chosen.
-  if (fact.type === 'vote' && 'ballot' in fact.news && isYes(fact.news.ballot)) return 3
-  return stage === 'copied' || stage === 'confirmed' || fact.type === 'detail' ? 1 : 2
 }
 
 /** Of an event's sentences, the mistake has those that its rule would change. If there are none, it is something left undone. */

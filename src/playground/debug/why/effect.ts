@@ -5,7 +5,7 @@ import type { Selection } from '../../../runtime/recording/shared-run'
 import type { Fact } from '../../story/facts/fact'
 import { lastFact } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
-import { subjectOf } from './chain'
+import { subjectOf } from './path'
 
 export interface Effect {
   readonly event: number

@@ -119,7 +119,11 @@ interface ChainLinkProps {
   readonly onVisit: () => void
 }
 
-function ChainLink({ link: { event, sentence, mistake }, isRevealed, onVisit }: ChainLinkProps) {
+function ChainLink({
+  link: { event, sentence, proof, mistake },
+  isRevealed,
+  onVisit,
+}: ChainLinkProps) {
   const { debugStore } = useStores()
   const { goTo } = useRequest('notice')
   const { perform, problem } = usePerform()
@@ -138,7 +142,7 @@ function ChainLink({ link: { event, sentence, mistake }, isRevealed, onVisit }: 
         {mistake !== undefined && <b>The mistake: </b>}
         {capital(sentence)}
         <small>
-          Event {grouped(event)}. {mistake?.note}
+          Event {grouped(event)}. {mistake?.note ?? proof}
         </small>
       </button>
       {mistake !== undefined && (

@@ -21,7 +21,7 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   expect(mistake.textContent).toMatchInlineSnapshot(
     `"The mistake: S1 commits index 2: stored on 3 of 5. S1 applies index 2: put x=2.Event 35. This rule is off: “A leader counts replicas only for entries of its own term” (§5.4.2, Figure 8). With it, S1 may not commit index 2 yet: a majority stores it, but it is of term 2, not 4.Replay with the rule on"`,
   )
-  expect(all(links)).toHaveLength(5)
+  expect(all(links)).toHaveLength(4)
   expect(document.activeElement?.textContent).toMatch(/^Leader Completeness: /u)
 
   const [goThere, replay] = mistake.querySelectorAll('button')
