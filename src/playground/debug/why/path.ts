@@ -2,7 +2,15 @@ import { isYes } from '../../story/election-words'
 import type { Fact } from '../../story/facts/fact'
 import { factsAt } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
-import { decidingCause, isFault, isTrouble, needsRow, provedCause, type Trial } from './proof'
+import {
+  decidingCause,
+  isFault,
+  isTrouble,
+  isWin,
+  needsRow,
+  provedCause,
+  type Trial,
+} from './proof'
 
 /** An event on the way back from an effect, with its main fact. A message that is lost has none. */
 interface PathStep {
@@ -43,7 +51,7 @@ export async function provedPath(
   if (start !== undefined) notes.set(start.event, start.note)
   else if (suspect !== undefined && !hasMistake) notes.set(first.event, unexplainedNote)
   const isElection = outcome !== undefined && outcome !== first && !hasMistake
-  const decided = isElection ? await decidingCause(trial, outcome, first, started) : undefined
+  const decided = isElection ? await decidingCause(trial, outcome, started) : undefined
   if (decided !== undefined) notes.set(decided, decidedNote)
   const kept = decided === undefined ? events : [events[0], first.event]
   const all = [...kept, started, decided].filter((event) => event !== undefined)
@@ -82,10 +90,6 @@ export function pathFrom({ plot }: Timeline, event: number, subject?: string): r
     at = main?.causes.findLast((cause) => cause < effect)
   }
   return path
-}
-
-function isWin(fact: Fact): boolean {
-  return fact.type === 'vote' && fact.news.type === 'won'
 }
 
 function byWeight(facts: readonly Fact[]): readonly Fact[] {

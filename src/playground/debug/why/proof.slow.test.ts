@@ -61,6 +61,11 @@ describe('a chain names', () => {
     expect(await provedIn(lines, /wins/u)).toEqual([`boot S2: ${decided}`, `crash S1: ${started}`])
   })
 
+  it('the restart of the winner itself', async () => {
+    const lines = `${five}; crash S1; crash S2; crash S3; run 0.7s; restart S2; timeout S2 S2 S2 S2 S2 S2; run 0.5s`
+    expect(await provedIn(lines, /S2 wins/u)).toContain(`boot S2: ${decided}`)
+  })
+
   it('the cut that has left a candidate’s log too old', async () => {
     const lines = `${three}; cut S1>S3; put A x=1 @S1; settle; heal; crash S1; timeout S3; settle`
     expect(await provedIn(lines, /too few/u)).toEqual([`crash S1: ${started}`, `links: ${decided}`])
@@ -128,5 +133,10 @@ describe('among harmless faults, an election goes back to the harmful one', () =
       ) ?? expect.unreachable()
     const links = await chainOf(source, { id: 'main', timeline, earliest: 0 }, timeout.event, null)
     expect(links.map(({ event }) => event)).toEqual([timeout.event, harmedAt])
+    for (const { event, whyEvent = event } of storyOf(timeline)) {
+      if (event <= harmedAt) continue
+      const chain = await chainOf(source, { id: 'main', timeline, earliest: 0 }, whyEvent, null)
+      expect(chain.filter((link) => link.proof !== undefined && link.event < harmedAt)).toEqual([])
+    }
   })
 })

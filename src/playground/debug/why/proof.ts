@@ -6,7 +6,7 @@ import type { Fact } from '../../story/facts/fact'
 import { observe } from '../../story/facts/observe'
 import { extendPlot } from '../../story/plot/plot'
 import { between } from '../../story/timeline/event-list'
-import { plotAt } from '../../story/timeline/plot-versions'
+import { lastFact, plotAt } from '../../story/timeline/plot-versions'
 import type { Branch, Debugger } from '../debugger'
 import { runWithout } from './counterfactual'
 
@@ -24,6 +24,8 @@ interface Probe {
   readonly event: number
   /** Whether it happens only once, so that it is the same thing however early it comes. */
   readonly isUnique?: boolean
+  /** How many election timeouts later it still counts, if more than one. Split votes can delay a win by chance. */
+  readonly lateTimeouts?: number
   readonly isIn: (step: RecordedStep, facts: readonly Fact[]) => boolean
 }
 
@@ -36,6 +38,10 @@ export function isFault(fact: Fact): boolean {
   if (fact.type === 'crash') return fact.failure === null
   if (fact.type === 'record') return fact.record.type !== 'refused'
   return ['links', 'restart', 'disk', 'diskMode', 'byHand', 'options'].includes(fact.type)
+}
+
+export function isWin(fact: Fact): boolean {
+  return fact.type === 'vote' && fact.news.type === 'won'
 }
 
 /** Whether a fact does not come about in a healthy cluster, so that a fault may explain it although the story knows none. */
@@ -53,7 +59,7 @@ export function provedCause(
 ): Promise<number | undefined> {
   const faults = faultsBefore(trial, effect.event).filter((each) => each !== suspect)
   const tried = suspect === undefined || suspect < trial.start ? faults : [suspect, ...faults]
-  return firstFault(trial, tried, [probeOf(effect)], ([stays]) => stays === false)
+  return firstFault(trial, tried, probeOf(effect), false)
 }
 
 /** Whether a fact does not happen without the suspect and the others of its type in a row with it, such as three restarts. */
@@ -64,33 +70,33 @@ export async function needsRow(trial: Trial, effect: Fact, suspect: Fact): Promi
   const before = others.find((event) => event > suspect.event) ?? Infinity
   const row = faults.map(({ event }) => event).filter((event) => after < event && event < before)
   if (row.length < 2 || !row.includes(suspect.event)) return false
-  const [stays] = await happensWithout(trial, row, [probeOf(effect)])
-  return stays === false
+  return !(await happensWithout(trial, row, probeOf(effect)))
 }
 
 /**
- * The latest fault or repair that has decided an election, but has not started it: without it, the campaign stays, and
- * nobody wins, or the vote that was refused for an old log is given.
+ * The latest fault or repair that has decided an election, but has not started it: without it, nobody wins, or the vote
+ * that was refused for an old log is given.
  */
 export async function decidingCause(
   trial: Trial,
   outcome: Fact,
-  campaign: Fact,
   started: number | undefined,
 ): Promise<number | undefined> {
-  if (outcome.type !== 'vote' || campaign.type !== 'vote') return undefined
+  if (outcome.type !== 'vote') return undefined
   const { news, event } = outcome
   const faults = faultsBefore(trial, event).filter((each) => each !== started)
   if (news.type === 'won') {
-    const probes = [probeOf(outcome), probeOf(campaign)]
-    return firstFault(trial, faults, probes, ([wins, campaigns]) => !wins && campaigns === true)
+    const lastWin = lastFact(trial.branch.timeline.plot, event - 1, isWin)?.event ?? 0
+    const meanwhile = faults.filter((each) => each > Math.max(lastWin, started ?? 0))
+    const win = { ...probeOf(outcome), isUnique: true, lateTimeouts: 4 }
+    return firstFault(trial, meanwhile, win, false)
   }
   if (news.type !== 'ballot' || news.ballot.type !== 'logBehind') return undefined
   const isIn = ({ record, applied }: RecordedStep) =>
     'server' in record &&
     record.server === news.voter &&
     applied.decisions.some((each) => each.type === 'voteGranted' && each.to === news.server)
-  return firstFault(trial, faults, [{ event, isIn }], ([isGranted]) => isGranted === true)
+  return firstFault(trial, faults, { event, isIn }, true)
 }
 
 function faultFactsBefore({ branch, start }: Trial, event: number): readonly Fact[] {
@@ -106,65 +112,50 @@ function faultsBefore(trial: Trial, event: number): readonly number[] {
     .toReversed()
 }
 
-/** Leaves out one fault after the other, until `isFound` accepts which of the probes still happen. */
+/** Leaves out one fault after the other, until the probe happens or doesn't, as `happens` asks. */
 async function firstFault(
   trial: Trial,
   faults: readonly number[],
-  probes: readonly Probe[],
-  isFound: (happens: readonly boolean[]) => boolean,
+  probe: Probe,
+  happens: boolean,
 ): Promise<number | undefined> {
-  const last = Math.max(...probes.map(({ event }) => event))
   let replayed = 0
   for (const fault of faults) {
-    replayed += last - fault
+    replayed += probe.event - fault
     if (replayed > maxReplayedEvents) return undefined
-    if (isFound(await happensWithout(trial, [fault], probes))) return fault
+    if ((await happensWithout(trial, [fault], probe)) === happens) return fault
   }
   return undefined
 }
 
 /**
- * For each probe, whether it also happens without these faults. It may be up to an election timeout early or late, but not
- * earlier than the act before it, because a paused run has all its acts at nearly the same time.
+ * Whether a probe also happens without these faults. It may be up to an election timeout early or late, but not earlier
+ * than the act before it, because a paused run has all its acts at nearly the same time.
  */
 async function happensWithout(
   { cluster, branch: { id, timeline }, onSlice }: Trial,
   omitted: readonly number[],
-  probes: readonly Probe[],
-): Promise<readonly boolean[]> {
-  const [fault, last] = [Math.min(...omitted), Math.max(...probes.map(({ event }) => event))]
+  { event, isIn, isUnique = false, lateTimeouts = 1 }: Probe,
+): Promise<boolean> {
+  const fault = Math.min(...omitted)
   const before = await cluster.worldAt(fault - 1, id)
-  const steps = await cluster.events(fault, last, id)
-  const slack = before.options.electionTimeoutMax
-  const timeOf = (event: number) => steps[event - fault]?.applied.world.at ?? before.at
-  const acts = between(timeline.plot, fault, last).filter(({ plot }) =>
-    plot.facts.some(({ isAct }) => isAct),
-  )
-  const open = new Set(
-    probes.map((probe) => {
-      const act = acts.findLast(({ event }) => event <= probe.event)?.event ?? fault
-      return { probe, act, from: timeOf(probe.event) - slack }
-    }),
-  )
-  function* replay(): Generator<number, void> {
+  const steps = await cluster.events(fault, event, id)
+  const { at } = steps.at(-1)?.applied.world ?? before
+  const timeout = before.options.electionTimeoutMax
+  const lastAct = lastFact(timeline.plot, event, ({ isAct }) => isAct)?.event ?? fault
+  function* replay(): Generator<number, boolean> {
     let plot = plotAt(timeline.plot, fault - 1)
-    for (const step of runWithout(before, steps, omitted, micros(timeOf(last) + slack))) {
+    for (const step of runWithout(before, steps, omitted, micros(at + lateTimeouts * timeout))) {
       const { world } = step.applied
       const next = extendPlot(plot, world, (observer) => observe(observer, step))
-      const facts = next === plot ? [] : next.facts
+      const isInTime = isUnique || (step.realEvent >= lastAct && world.at >= at - timeout)
+      if (isInTime && isIn(step, next === plot ? [] : next.facts)) return true
       plot = next
-      for (const each of open) {
-        const isInTime =
-          each.probe.isUnique === true || (step.realEvent >= each.act && world.at >= each.from)
-        if (each.probe.event < fault || (isInTime && each.probe.isIn(step, facts)))
-          open.delete(each)
-      }
-      if (open.size === 0) return
       yield 0
     }
+    return false
   }
-  await inSlices(replay(), onSlice)
-  return probes.map((probe) => ![...open].some((each) => each.probe === probe))
+  return inSlices(replay(), onSlice)
 }
 
 function probeOf(effect: Fact): Probe {
