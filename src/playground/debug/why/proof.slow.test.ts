@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { paperOptions, serverId } from '../../../core/raft/index'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
@@ -8,7 +10,18 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { shownBranch } from '../../store/debug-store'
 import { storyOf } from '../../story/story'
 import { extendTimeline, newTimeline } from '../../story/timeline/timeline'
-import { crashLeader, disk, follower, leader, link, playActs, put } from '../../testing/acted-run'
+import {
+  crashLeader,
+  disk,
+  follower,
+  handOverActs,
+  leader,
+  link,
+  mixedActs,
+  playActs,
+  put,
+  randomActs,
+} from '../../testing/acted-run'
 import { openDebugger } from '../open-debugger'
 import { chainOf } from './chain'
 
@@ -28,6 +41,19 @@ async function provedIn(lines: string, title: RegExp) {
     if (link.proof !== undefined) proved.push(`${record.type}${server}: ${link.proof}`)
   }
   return proved
+}
+
+type Act = typeof crashLeader
+
+function told(first: World, steps: readonly RecordedStep[]) {
+  const timeline = steps.reduce(extendTimeline, newTimeline(first))
+  const source = {
+    events: async (from: number, to: number) =>
+      steps.slice(from - first.count - 1, to - first.count),
+    worldAt: async (at: number) => steps[at - first.count - 1]?.applied.world ?? first,
+  }
+  const why = (event: number) => chainOf(source, { id: 'main', timeline, earliest: 0 }, event, null)
+  return { story: storyOf(timeline), why }
 }
 
 const three = 'cluster S1 S2 S3; seed 1; opt noop=true; timeout S1; settle'
@@ -87,7 +113,6 @@ describe('a chain names', () => {
 
 describe('among harmless faults, an election goes back to the harmful one', () => {
   const slower = { delayMinMs: 10, delayMaxMs: 21, lossPercent: 0, duplicatePercent: 0 }
-  type Act = typeof crashLeader
   const harmless: Act[] = [
     () => ({ type: 'link', which: { type: 'servers' }, rule: slower }),
     link(0, 30),
@@ -119,24 +144,46 @@ describe('among harmless faults, an election goes back to the harmful one', () =
     }
     const options = { ...paperOptions, sticky: false }
     const { first, steps } = await playActs([decoy, put('1'), noted], seed, options)
-    const timeline = steps.reduce(extendTimeline, newTimeline(first))
-    const source = {
-      events: async (from: number, to: number) =>
-        steps.filter(({ event }) => event >= from && event <= to),
-      worldAt: async (at: number) =>
-        steps.find(({ event }) => event === at)?.applied.world ?? first,
-    }
+    const { story, why } = told(first, steps)
     const timeout =
       steps.find(
         ({ event, applied }) =>
           event > harmedAt && applied.decisions.some(({ type }) => type === 'timedOut'),
       ) ?? expect.unreachable()
-    const links = await chainOf(source, { id: 'main', timeline, earliest: 0 }, timeout.event, null)
+    const links = await why(timeout.event)
     expect(links.map(({ event }) => event)).toEqual([timeout.event, harmedAt])
-    for (const { event, whyEvent = event } of storyOf(timeline)) {
+    for (const { event, whyEvent = event } of story) {
       if (event <= harmedAt) continue
-      const chain = await chainOf(source, { id: 'main', timeline, earliest: 0 }, whyEvent, null)
+      const chain = await why(whyEvent)
       expect(chain.filter((link) => link.proof !== undefined && link.event < harmedAt)).toEqual([])
     }
   })
 })
+
+it.each(Object.entries({ randomActs, mixedActs, handOverActs }))(
+  'in %s, no chain blames a clock that is 1 percent slow',
+  async (_, actsOf) => {
+    const blamed = []
+    for (const seed of [3, 4, 5]) blamed.push(...(await blamedWithDecoys(actsOf(seed), seed)))
+    expect(new Set(blamed)).toEqual(new Set(['another']))
+  },
+)
+
+/** Plants a harmless fault after every second act, and says for each proved link of each chain whether it is one. */
+async function blamedWithDecoys(acts: readonly Act[], seed: number) {
+  const planted: number[] = []
+  const decoy: Act = (world) => {
+    planted.push(world.count + 1)
+    const running = Object.values(world.servers).filter(({ status }) => status === 'up')
+    const { id } = running[planted.length % running.length] ?? expect.unreachable()
+    return { type: 'skewClock', server: id, rate: 0.99 }
+  }
+  const all = acts.flatMap((act, i) => (i % 2 === 0 ? [act, decoy] : [act]))
+  const { first, steps } = await playActs(all, seed, { ...paperOptions, sticky: false })
+  const { story, why } = told(first, steps)
+  const links = []
+  for (const { event, whyEvent = event } of story) links.push(...(await why(whyEvent)))
+  return links
+    .filter(({ proof }) => proof !== undefined)
+    .map(({ event }) => (planted.includes(event) ? `decoy at ${event}, seed ${seed}` : 'another'))
+}

@@ -29,6 +29,13 @@ interface Probe {
   readonly isIn: (step: RecordedStep, facts: readonly Fact[]) => boolean
 }
 
+/** How another run differs from the real one, from an event on. `reseed` changes which messages are lost and delayed. */
+interface Variant {
+  readonly from: number
+  readonly omitted: readonly number[]
+  readonly reseed?: number
+}
+
 /** A search tries the latest faults, as long as their replays together have no more events than this. */
 const maxFaults = 12
 const maxReplayedEvents = 20_000
@@ -59,7 +66,7 @@ export function provedCause(
 ): Promise<number | undefined> {
   const faults = faultsBefore(trial, effect.event).filter((each) => each !== suspect)
   const tried = suspect === undefined || suspect < trial.start ? faults : [suspect, ...faults]
-  return firstFault(trial, tried, probeOf(effect), false)
+  return firstFault(trial, tried, probeOf(effect), false, suspect)
 }
 
 /** Whether a fact does not happen without the suspect and the others of its type in a row with it, such as three restarts. */
@@ -70,7 +77,7 @@ export async function needsRow(trial: Trial, effect: Fact, suspect: Fact): Promi
   const before = others.find((event) => event > suspect.event) ?? Infinity
   const row = faults.map(({ event }) => event).filter((event) => after < event && event < before)
   if (row.length < 2 || !row.includes(suspect.event)) return false
-  return !(await happensWithout(trial, row, probeOf(effect)))
+  return !(await happensIn(trial, { from: Math.min(...row), omitted: row }, probeOf(effect)))
 }
 
 /**
@@ -118,33 +125,56 @@ async function firstFault(
   faults: readonly number[],
   probe: Probe,
   happens: boolean,
+  suspect?: number,
 ): Promise<number | undefined> {
   let replayed = 0
   for (const fault of faults) {
     replayed += probe.event - fault
     if (replayed > maxReplayedEvents) return undefined
-    if ((await happensWithout(trial, [fault], probe)) === happens) return fault
+    if ((await happensIn(trial, { from: fault, omitted: [fault] }, probe)) !== happens) continue
+    if (fault === suspect || !(await isByChance(trial, fault, probe, happens))) return fault
   }
   return undefined
 }
 
 /**
- * Whether a probe also happens without these faults. It may be up to an election timeout early or late, but not earlier
+ * Where messages are lost at random, any change loses other ones, and so may change the outcome. A fault must then make
+ * the same difference with other seeds too.
+ */
+async function isByChance(
+  trial: Trial,
+  fault: number,
+  probe: Probe,
+  happens: boolean,
+): Promise<boolean> {
+  const { links } = await trial.cluster.worldAt(probe.event, trial.branch.id)
+  const rules = [links.servers, ...Object.values(links.single)]
+  if (rules.every(({ lossPercent }) => lossPercent === 0)) return false
+  for (const reseed of [1, 2, 3]) {
+    const withFault = { from: fault, omitted: [], reseed }
+    if ((await happensIn(trial, withFault, probe)) === happens) return true
+    if ((await happensIn(trial, { ...withFault, omitted: [fault] }, probe)) !== happens) return true
+  }
+  return false
+}
+
+/**
+ * Whether a probe also happens in another run. It may be up to an election timeout early or late, but not earlier
  * than the act before it, because a paused run has all its acts at nearly the same time.
  */
-async function happensWithout(
+async function happensIn(
   { cluster, branch: { id, timeline }, onSlice }: Trial,
-  omitted: readonly number[],
+  { from, omitted, reseed = 0 }: Variant,
   { event, isIn, isUnique = false, lateTimeouts = 1 }: Probe,
 ): Promise<boolean> {
-  const fault = Math.min(...omitted)
-  const before = await cluster.worldAt(fault - 1, id)
-  const steps = await cluster.events(fault, event, id)
+  const real = await cluster.worldAt(from - 1, id)
+  const before = { ...real, header: { ...real.header, seed: real.header.seed ^ reseed } }
+  const steps = await cluster.events(from, event, id)
   const { at } = steps.at(-1)?.applied.world ?? before
   const timeout = before.options.electionTimeoutMax
-  const lastAct = lastFact(timeline.plot, event, ({ isAct }) => isAct)?.event ?? fault
+  const lastAct = lastFact(timeline.plot, event, ({ isAct }) => isAct)?.event ?? from
   function* replay(): Generator<number, boolean> {
-    let plot = plotAt(timeline.plot, fault - 1)
+    let plot = plotAt(timeline.plot, from - 1)
     for (const step of runWithout(before, steps, omitted, micros(at + lateTimeouts * timeout))) {
       const { world } = step.applied
       const next = extendPlot(plot, world, (observer) => observe(observer, step))
