@@ -31,7 +31,7 @@ export async function tellCauses(
   const lines = links.map(({ event, sentence, mistake }) =>
     mistake === undefined
       ? `${event} ${capital(sentence)}\n`
-      : `${event} The mistake: ${sentence} ${mistake.note}\n`,
+      : `${event} The mistake: ${sentence} ${mistake.reason}\n`,
   )
   return `Why ${invariant} is broken, the latest cause first:\n${lines.join('')}\n`
 }

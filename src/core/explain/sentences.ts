@@ -191,10 +191,6 @@ function aboutOf(server: ServerId, decision: ServerDecision): About {
   }
 }
 
-export function textsWithoutSections(step: AppliedRecord): readonly string[] {
-  return sentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
-}
-
 /** A record as one text, for announcements and transcripts. Every record has one. */
 export function describeStep(step: AppliedRecord): string {
   return allSentencesOf(step).map(sentenceText).join(' ')

@@ -111,6 +111,8 @@ export interface Mistake {
   readonly rule: RuleName | null
   /** The event with which a replay begins that mends it. */
   readonly from: number
+  /** The index of the entry, if the mistake is that a retry is executed. */
+  readonly retryIndex?: number
 }
 
 /** The result of replaying a run without one of its inputs. */

@@ -1,32 +1,34 @@
-import type { StoryStep, Words } from './story-step'
+import type { StoryStep } from './story-step'
 import type { MistakeMark } from './timeline/mark'
 
 /** Tells a mistake in the step of its moment, or else in a step of its own. */
 export function withMistake(
   steps: readonly StoryStep[],
-  { event, decision, isWrong, reason }: MistakeMark,
+  { event, decision, reason, title: act }: MistakeMark,
 ): readonly StoryStep[] {
   const { length: place } = steps.filter((step) => step.event < event)
   const next = steps[place]
   const substeps = next?.substeps?.filter((each) => each.event !== event) ?? []
-  const [act = ''] = decision.split(/[:.]/u)
+  const title = act === undefined ? 'The mistake' : `The mistake: ${act}`
   if (next?.event === event) {
-    const isOnlyViolation = next.kind === 'violation' && !next.title.includes(';')
-    const title = isOnlyViolation ? `${act}; ${next.title}` : next.title
-    const words = wordsAround(title, next.sentence, reason)
+    // A violation has a stage only if it is joined with a step, whose title tells what the server does.
+    const isOnlyViolation = next.kind === 'violation' && next.stage === undefined
+    const words = {
+      title: isOnlyViolation ? `${title}; ${next.title}` : `${next.title} (the mistake is here)`,
+      // The mistake comes first, because a narrow screen cuts a long sentence off.
+      sentence: `The mistake: ${decision} ${next.kind === 'violation' ? next.sentence : reason}`,
+    }
     const marks = { isMistake: true, isUnderWay: false, whyEvent: event }
     return steps.with(place, { ...next, ...words, ...marks, substeps })
   }
-  const words = isWrong
-    ? { title: `The mistake: ${act}`, sentence: `The mistake: ${decision} ${reason}` }
-    : wordsAround(act, decision, reason)
   const own: StoryStep = {
     key: `mistake ${event}`,
     kind: 'outcome',
     isMistake: true,
     from: event,
     event,
-    ...words,
+    title,
+    sentence: `The mistake: ${decision} ${reason}`,
   }
   if (next === undefined || next.from > event) return steps.toSpliced(place, 0, own)
   // It happens on the way to the next step, and takes over the first part of that way.
@@ -34,12 +36,4 @@ export function withMistake(
   const first = { ...own, from, subject, substeps: substeps.filter((each) => each.event < event) }
   const rest = { ...next, from: event + 1, substeps: substeps.filter((each) => each.event > event) }
   return steps.toSpliced(place, 1, first, rest)
-}
-
-/** For a step that may also tell what its server does right at that moment. */
-function wordsAround(title: string, sentence: string, reason: string): Words {
-  return {
-    title: `${title} (the mistake is here)`,
-    sentence: `${sentence} The mistake is here. ${reason}`,
-  }
 }

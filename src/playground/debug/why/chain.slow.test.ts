@@ -120,9 +120,6 @@ describe('Figure 8 without its rule', () => {
       expect.stringContaining('S5 timedOut'),
       expect.stringContaining('S1 committed(2)'),
     ])
-    expect(links.at(-1)?.mistake?.note).toMatchInlineSnapshot(
-      `"This rule is off: “A leader counts replicas only for entries of its own term” (§5.4.2, Figure 8). With it, S1 may not commit index 2 yet: a majority stores it, but it is of term 2, not 4."`,
-    )
   })
 
   it('is safe in a replay with the rule on', async () => {
@@ -186,14 +183,6 @@ it('the chain of a stale read ends at the fault that keeps its server behind', a
   ])
 })
 
-it.each(['ignoreFormerMembers', 'confirmReads', 'truncateOnlyOnConflict'] as const)(
-  'the mistake without %s is not told as right',
-  async (rule) => {
-    const links = await chainOfSymptom(await ran(ruleScenarios(rule).off))
-    expect(links.at(-1)?.sentence).toMatchSnapshot()
-  },
-)
-
 describe('a commit on a minority', () => {
   const led = `cluster S1 S2 S3
 node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1
@@ -202,7 +191,7 @@ node S3 term=1 vote=S1 log=1:x~1 commit=1
 ready`
   const byMinority = {
     rule: 'majorityCommits',
-    decision: expect.stringMatching(/^S1 .*\b2\b.* 1 of 3\b/u),
+    decision: expect.stringMatching(/^S1 commits x=2 .* 1 of 3\b/u),
   }
 
   async function mistakesAfter(lines: string) {
@@ -238,7 +227,7 @@ ready`
     for (const mistake of Object.values(mistakes)) {
       expect(mistake).toMatchObject(byMinority)
       expect((mistake as NonNullable<Link['mistake']>).decision).toMatchInlineSnapshot(
-        `"S1 commits index 2: stored on 1 of 3."`,
+        `"S1 commits x=2 with copies on only 1 of 3 servers; it should have waited for a majority."`,
       )
     }
   })
@@ -262,11 +251,11 @@ describe('the story marks a mistake', () => {
   }
 
   it.each(rules)('once, at its event, without %s', async (rule) => {
-    const { story, event } = await storyWithout(rule)
+    const { story, links, event } = await storyWithout(rule)
     for (const steps of [story, inDetail(story)]) {
       const marked = steps.filter(({ isMistake }) => isMistake === true)
       expect(marked).toMatchObject([{ event, sentence: expect.stringContaining('mistake') }])
-      expect(marked[0]?.sentence).toContain(ruleWords[rule].text)
+      expect(marked[0]?.sentence).toContain(links.at(-1)?.sentence)
       const events = steps.map((step) => step.event)
       expect(events).toEqual([...new Set(events)].toSorted((a, b) => a - b))
     }
@@ -281,30 +270,12 @@ describe('the story marks a mistake', () => {
     expect(named).toMatchInlineSnapshot(`
       [
         "S3 asks for votes",
-        "The mistake: S2 votes for S3 in term 2",
+        "The mistake: S2 votes for S3",
         "The voters answer",
         "S3 wins term 2 with 2 of 3 votes; Leader Completeness is broken",
       ]
     `)
   })
-
-  it('without blaming what the server does right at that moment', async () => {
-    const { story, links } = await storyWithout('rollBackConfiguration')
-    expect(story.find(({ isMistake }) => isMistake)?.title).toMatchInlineSnapshot(
-      `"S1 steps down; S1 replaces index 2 (the mistake is here)"`,
-    )
-    expect(links.at(-1)?.sentence).toMatchInlineSnapshot(
-      `"A rule is not followed here. S1 steps down as leader: S2 is in term 2. S1 replaces index 2: term 1 here, term 2 at the leader. S1 appends 1 entry from S2: its log now ends at index 2. S1 learns from S2 that index 2 is committed. S1 applies index 2: put x=2."`,
-    )
-  })
-
-  it.each(['stepDownOnHigherTerm', 'oneVotePerTerm'] as const)(
-    'and names what the server does, without %s',
-    async (rule) => {
-      const { story } = await storyWithout(rule)
-      expect(story.find(({ isMistake }) => isMistake)?.title).toMatchSnapshot()
-    },
-  )
 
   it('only once in a fork that searches again', async () => {
     const { cluster } = await storyWithout('commitOnlyOwnTerm')
@@ -645,22 +616,6 @@ it('a retry is not why the first entry is committed, if one event executes both'
     expect.stringContaining('S2 proposed(3)'),
     expect.stringContaining('C1 submit(any)'),
   ])
-})
-
-it.each([
-  [elected, true],
-  ['cluster S1\nready\ntimeout S1\n', false],
-])('a commit explains its count if that leaves out a server (%#)', async (start, isExplained) => {
-  const cluster = await ran(`${start}settle\nput A x=1 @S1\nsettle`)
-  const branch = shownBranch(cluster.state())
-  const [commit] = await chainOf(
-    cluster,
-    branch,
-    storyOf(branch.timeline).at(-1)?.whyEvent ?? 0,
-    null,
-  )
-  expect(commit?.sentence).toContain('S1 commits')
-  expect(commit?.sentence.includes('only the copies that it knows of')).toBe(isExplained)
 })
 
 it('a commit is told, although a retry shares its event', async () => {

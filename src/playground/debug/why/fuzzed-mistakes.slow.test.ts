@@ -25,7 +25,9 @@ import { runClockless } from '../../../runtime/sim/clockless/run'
 import { escalate } from '../../../runtime/sim/clockless/shrink'
 import { shownBranch } from '../../store/debug-store'
 import { openDebugger } from '../open-debugger'
+import type { Mistake } from '../debugger'
 import { findMistake, type Evidence } from './mistake'
+import { mistakeWords } from './mistake-words'
 
 /** `MISTAKE_SEEDS=1500` searches further, for five failures of each rule, and prints how many each has. */
 const seeds = Number(process.env['MISTAKE_SEEDS'] ?? 12)
@@ -52,6 +54,17 @@ function upToSymptom(first: World, records: readonly WorldRecord[]): Evidence | 
   return { first, steps: steps.filter(({ event }) => event <= symptom.event), symptom }
 }
 
+/** The mistake of a failure. Its sentence must be that of its rule, with all its values. */
+function mistakeIn(evidence: Evidence): Mistake | null {
+  const mistake = finish(findMistake(evidence))
+  if (mistake === null) return null
+  const place = evidence.steps.findIndex(({ event }) => event === mistake.event)
+  const before = evidence.steps[place - 1]?.applied.world ?? evidence.first
+  const { decision } = mistakeWords(mistake, before, evidence.steps[place] ?? expect.unreachable())
+  expect(decision).not.toMatch(/undefined|null|a safety rule/u)
+  return mistake
+}
+
 it('the mistake in a failure of the fuzzer is one of the rule that is off', () => {
   const counts: Record<string, number> = {}
   const misses: string[] = []
@@ -61,7 +74,7 @@ it('the mistake in a failure of the fuzzer is one of the rule that is off', () =
       const evidence = evidenceOf(seed, rule)
       if (evidence === null) continue
       failures++
-      if (finish(findMistake(evidence))?.rule !== rule) misses.push(`${rule}, seed ${seed}`)
+      if (mistakeIn(evidence)?.rule !== rule) misses.push(`${rule}, seed ${seed}`)
     }
     counts[rule] = failures
   }
@@ -165,7 +178,7 @@ it.each(rareRules)(
     for (const seed of new Set([...rare.knownSeeds, ...furtherSeeds])) {
       const evidence = run(seed)
       if (evidence === null) continue
-      const mistake = finish(findMistake(evidence))
+      const mistake = mistakeIn(evidence)
       expect(mistake?.rule, `seed ${seed}`).toBe(rare.rule)
       expect(mistake?.event, `seed ${seed}`).toBeGreaterThan(preparedEvents)
       failures.add(digest(evidence.steps.map(({ record }) => record)))

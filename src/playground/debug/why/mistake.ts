@@ -43,13 +43,16 @@ export function* findMistake(evidence: Evidence): Generator<number, Mistake | nu
   for (const rule of safetyRules.filter((each) => [...rulesOff].some((rules) => !rules[each]))) {
     const suspects: Mistake[] = []
     for (const [i, step] of steps.entries()) {
-      // Some invariants break as soon as a rule is missing, before any server decides otherwise.
-      const isSuspect = step === steps.at(-1) || isPreventedBy(rule, worlds[i] ?? first, step)
-      if (isSuspect) suspects.push({ event: step.event, rule, from: switchOnAt(steps, i) })
+      const from = switchOnAt(steps, i)
+      // Some invariants break as soon as a rule is missing, before any server decides otherwise. But if the replay would
+      // begin at a decision that the rule changes, that one is the mistake.
+      const isLastResort = step === steps.at(-1) && suspects.at(-1)?.event !== from
+      if (isLastResort || isPreventedBy(rule, worlds[i] ?? first, step))
+        suspects.push({ event: step.event, rule, from })
       if (i % slice === 0) yield 0
     }
     const mistake = yield* latestInTime(evidence, suspects)
-    if (mistake !== null) return mistake
+    if (mistake !== null) return rule === 'executeOnce' ? atRetry(mistake, steps) : mistake
   }
   for (const { record, event } of steps.toReversed()) {
     if (record.type !== 'crash' || record.fault === null) continue
@@ -57,6 +60,28 @@ export function* findMistake(evidence: Evidence): Generator<number, Mistake | nu
     if (yield* isCuredBy(evidence, mistake)) return mistake
   }
   return null
+}
+
+/**
+ * Without its rule, a server notes no execution in the session, so a replay must begin at the first one. That execution
+ * is right, though. The mistake is the second.
+ */
+function atRetry(mistake: Mistake, steps: readonly RecordedStep[]): Mistake {
+  const writesIn = ({ applied }: RecordedStep) =>
+    applied.decisions.flatMap((each) =>
+      each.type === 'applied' && each.kind === 'write' ? each : [],
+    )
+  const later = steps.filter(({ event }) => event >= mistake.event)
+  const firsts = later.slice(0, 1).flatMap(writesIn)
+  for (const step of later) {
+    const retry = writesIn(step).find(({ client, serial, index }) =>
+      firsts.some(
+        (first) => first.client === client && first.serial === serial && first.index < index,
+      ),
+    )
+    if (retry !== undefined) return { ...mistake, event: step.event, retryIndex: retry.index }
+  }
+  return mistake
 }
 
 /** The event in which a server must take over a rule to have it in `steps[place]`. The end of a write comes before all other inputs. */

@@ -51,11 +51,11 @@ export interface Violation {
 export interface MistakeMark {
   readonly event: number
   readonly symptomAt: number
+  /** What the server did, in a few words. A script may leave it out. */
+  readonly title?: string
   /** What was decided, and what makes that a mistake, as a sentence each. */
   readonly decision: string
   readonly reason: string
-  /** False if the decision is right, and the mistake is something that was left undone beside it. */
-  readonly isWrong: boolean
 }
 
 /** The marks by which users follow a run: changes of role, commits, violations. */

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { capital, grouped } from '../../../core/explain/words'
 import { shownName } from '../../../core/invariants/shown-name'
@@ -31,8 +31,14 @@ interface Visit {
   readonly links: readonly Link[]
 }
 
+interface CauseChainProps {
+  readonly selection: Selection
+  /** Stands in for the chain while there is none. A chain tells its own event, so the panel does not repeat that. */
+  readonly fallback?: ReactNode
+}
+
 /** Why an event has happened, a server leads, an entry is in its log, or a client's command is where it is. */
-export function CauseChain({ selection }: { readonly selection: Selection }) {
+export function CauseChain({ selection, fallback = null }: CauseChainProps) {
   const { cluster, clusterStore, debugStore } = useStores()
   const [visit, setVisit] = useState<Visit | null>(null)
   const effect = useFrameStore(
@@ -59,10 +65,14 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
       ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null, { subject })
       : markMistake(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
-  if (symptom === null && (links == null || links.length < 2)) return null
+  if (symptom === null && (links == null || links.length < 2)) return fallback
   // Only an event's panel begins with the chain. Any other one stays where it is.
   const isRevealed = selection.type === 'event'
-  const broken = violations.map((each) => `${shownName(each)}: ${each.detail}`)
+  const broken = violations.map((each) =>
+    links?.[0]?.explains === each.invariant
+      ? `${shownName(each)} is broken.`
+      : `${shownName(each)}: ${each.detail}`,
+  )
   return (
     <Section title="Causes" note="the latest first">
       {symptom !== null && (
@@ -71,6 +81,7 @@ export function CauseChain({ selection }: { readonly selection: Selection }) {
         </p>
       )}
       {links === undefined && <p>Looking for the mistake…</p>}
+      {links === null && fallback}
       {links != null && (
         <ol className={styles.chain} aria-label="Causes" data-causes>
           {links.map((link) => (
@@ -142,11 +153,14 @@ function ChainLink({
         {mistake !== undefined && <b>The mistake: </b>}
         {capital(sentence)}
         <small>
-          Event {grouped(event)}. {mistake?.note ?? proof}
+          Event {grouped(event)}. {mistake?.reason ?? proof}
         </small>
       </button>
       {mistake !== undefined && (
-        <ActionButton offer={offerOf(mistakeActions.replayMended, mistake)} perform={perform} />
+        <>
+          <ActionButton offer={offerOf(mistakeActions.replayMended, mistake)} perform={perform} />
+          <small>The replay changes nothing before event {grouped(mistake.from)}.</small>
+        </>
       )}
       <Problem text={problem} />
     </li>

@@ -20,7 +20,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { MessageBody } from '../../picture/message-card/MessageBody'
 import { CauseChain } from './CauseChain'
 import styles from './EventPanel.module.css'
-import { Reason, WhySection } from './WhySection'
+import { WhySection } from './WhySection'
 import { useEvent, type SeenEvent } from './use-event'
 
 /** The panel shows at most this many received messages, and this many “Go to sending” buttons. */
@@ -70,10 +70,8 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
         <span>at {grouped(Math.round(applied.world.at / 100) / 10)} ms</span>
         {id !== null && term !== undefined && <TermChip term={term}>{id} in </TermChip>}
       </PanelHead>
-      <CauseChain selection={{ type: 'event', event }} />
+      <CauseChain selection={{ type: 'event', event }} fallback={<Sentences seen={seen} />} />
       <EventActions seen={seen} />
-      <Reason boxes={boxes} />
-      <Sentences seen={seen} />
       <WhySection boxes={boxes} />
       {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
         <Section

@@ -42,18 +42,6 @@ export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
   )
 }
 
-/** The first rule that decided, with its values, for the top of a panel. `WhySection` has all of them. */
-export function Reason({ boxes }: { readonly boxes: readonly RuleBox[] }) {
-  const line = boxes.flatMap(({ lines }) => lines).find(({ decides }) => decides)
-  if (line === undefined) return null
-  return (
-    <p className={styles.reason} data-testid="reason">
-      <b>{line.state === 'false' ? 'Condition not met:' : 'Why:'}</b> {line.text}{' '}
-      {line.evaluated !== null && <code>{line.evaluated}</code>}
-    </p>
-  )
-}
-
 function Box({ box }: { readonly box: RuleBox }) {
   const { title, source, about, lines } = box
   return (

@@ -19,10 +19,13 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   await user.click(await one('[data-testid=verdict-invariants] button'))
   const mistake = await one(`${links}[data-mistake=true]`)
   expect(mistake.textContent).toMatchInlineSnapshot(
-    `"The mistake: S1 commits index 2: stored on 3 of 5. S1 applies index 2: put x=2.Event 35. This rule is off: “A leader counts replicas only for entries of its own term” (§5.4.2, Figure 8). With it, S1 may not commit index 2 yet: a majority stores it, but it is of term 2, not 4.Replay with the rule on"`,
+    `"The mistake: S1 commits x=2 of the earlier term 2 by counting copies; it should have waited until a majority has an entry of its own term 4.Event 35. This rule is off: “A leader counts replicas only for entries of its own term” (§5.4.2, Figure 8).Replay with the rule onThe replay changes nothing before event 35."`,
   )
   expect(all(links)).toHaveLength(4)
-  expect(document.activeElement?.textContent).toMatch(/^Leader Completeness: /u)
+  expect(document.activeElement?.textContent).toBe('Leader Completeness is broken.')
+  expect(textsOf(links)[0]).toContain('leads without x=2')
+  const panel = await one('[aria-label=Inspector]')
+  expect(panel.textContent.match(/(wins|leads) term 5|Why:/gu)).toEqual(['wins term 5'])
 
   const [goThere, replay] = mistake.querySelectorAll('button')
   await user.click(goThere ?? expect.unreachable())
@@ -63,11 +66,11 @@ it('the causes name all rules that one event breaks', async () => {
 it('the story and the timeline mark the mistake by themselves', async () => {
   const { user } = await openApp('#/sandbox', { scenario: ruleScenarios('commitOnlyOwnTerm').off })
   const row = await one('[aria-label=Story] > li[data-mistake=true] button')
-  expect(row.textContent).toMatchInlineSnapshot(`"The mistake: S1 commits index 2"`)
+  expect(row.textContent).toMatchInlineSnapshot(`"The mistake: S1 commits x=2"`)
   await user.click(row)
-  expect(await shownTexts('[data-testid=sentence]', 1, '3 of 5')).toMatchInlineSnapshot(`
+  expect(await shownTexts('[data-testid=sentence]', 1, 'counting copies')).toMatchInlineSnapshot(`
     [
-      "The mistake: S1 commits index 2: stored on 3 of 5. This rule is off: “A leader counts replicas only for entries of its own term” (§5.4.2, Figure 8).",
+      "The mistake: S1 commits x=2 of the earlier term 2 by counting copies; it should have waited until a majority has an entry of its own term 4. This rule is off: “A leader counts replicas only for entries of its own term” (§5.4.2, Figure 8).",
     ]
   `)
 })
@@ -219,7 +222,7 @@ it('each of two entries that one event commits has its own causes', async () => 
     })
     await becomes(
       () => textsOf(links).at(-1),
-      expect.stringContaining(`to its log in term 1: put ${command}`),
+      expect.stringContaining(`S1 appends ${command} to its own log`),
     )
   }
 })

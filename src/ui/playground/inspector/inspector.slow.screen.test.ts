@@ -13,7 +13,7 @@ import { select, type Selection } from '../../../playground/store/selection-stor
 import type { DiskRow } from '../../../runtime/cluster/cluster'
 import { withCuts, withStatus } from '../../actions/testing/sample-state'
 import { controls, openApp, screen, sees, textOf, waitFor } from '../../app/testing/open-app'
-import { becomes } from '../../app/testing/read-page'
+import { becomes, one } from '../../app/testing/read-page'
 import { Inspector } from './Inspector'
 
 const ledByS1 = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput c1.a x=1 @S1\nsettle'
@@ -504,5 +504,6 @@ it('a leader without a lease or a quorum check is not said to wait for either', 
 it('a deciding rule whose condition is false is not given as if it held', async () => {
   const oneVote = 'cluster S1 S2 S3 S4 S5\ntimeout S1\ndeliver RV S1>S2\ndeliver RVR'
   await inspect(oneVote, ({ count }) => ({ type: 'event', event: count }))
-  await sees('Condition not met: With a majority of the votes, it leads')
+  const rule = await one('li[data-decides=true][data-state=false]')
+  expect(rule.textContent).toMatch(/With a majority of the votes, it leads.*false\./u)
 })

@@ -1,0 +1,187 @@
+import type { DecisionOf } from '../../../core/explain/phrase'
+import { allSentencesOf, sentenceText } from '../../../core/explain/sentences'
+import { count, listed, peerName } from '../../../core/explain/words'
+import { logIndex, obeysAll, termAt, type Log, type RaftNode } from '../../../core/raft/index'
+import type { ServerDecision } from '../../../core/server/server'
+import { logOf } from '../../../core/world/queries'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { commandName } from '../../story/command-words'
+import type { Fact } from '../../story/facts/fact'
+import { storyOf } from '../../story/story'
+import { factsAt } from '../../story/timeline/plot-versions'
+import type { Timeline } from '../../story/timeline/timeline-data'
+import { entryNames } from './entry-names'
+
+export interface LinkWords {
+  readonly sentence: string
+  /** The broken invariant whose reason the sentence gives, so that nothing else has to. */
+  readonly explains?: string
+}
+
+/** What a link says of its event, in the story's words. The event's panel has the indexes and the bookkeeping. */
+export function linkWords(step: RecordedStep, timeline: Timeline): LinkWords {
+  const { event, record, applied } = step
+  const raft = record.type === 'step' ? applied.world.servers[record.server]?.server?.raft : null
+  if (raft == null) return { sentence: recordSentence(step, timeline) }
+  const explains = 'Leader Completeness'
+  const isBroken = timeline.violations.some(
+    (each) => each.event === event && each.invariant === explains,
+  )
+  const win = applied.decisions.find((each) => each.type === 'becameLeader')
+  const missing = win !== undefined && isBroken ? missingIn(raft.log, applied.world) : null
+  if (win !== undefined && missing !== null)
+    return { sentence: `${raft.id} ${winWords(win)}, and leads without ${missing}.`, explains }
+  const receivers = [...new Set(applied.sent.map(({ to }) => peerName(to)))]
+  if (
+    applied.decisions[0]?.type === 'stored' &&
+    applied.decisions.length === 1 &&
+    receivers.length > 0
+  )
+    return {
+      sentence: `${raft.id} finishes a disk write, and sends what has waited for it to ${listed(receivers)}.`,
+    }
+  const facts = factsAt(timeline.plot, event)
+  const told = applied.decisions.filter((each) => !isImplied(each, applied.decisions))
+  const texts = told.flatMap((decision) => {
+    const words =
+      decision.type === 'truncated'
+        ? replacementWords(facts)
+        : decisionWords(decision, raft, applied.decisions)
+    if (words !== null) return `${raft.id} ${words}.`
+    return textsOf({ ...step, applied: { ...applied, decisions: [decision] } })
+  })
+  return { sentence: [...new Set(texts.length > 0 ? texts : textsOf(step))].join(' ') }
+}
+
+function textsOf(step: RecordedStep): readonly string[] {
+  return allSentencesOf(step).map((each) => sentenceText({ ...each, section: null }))
+}
+
+/** A fault has the title of its step in the story, unless that tells of several events. */
+function recordSentence(step: RecordedStep, timeline: Timeline): string {
+  const fault = storyOf(timeline).find(
+    ({ kind, from, event, isMistake = false }) =>
+      kind === 'fault' && from === event && event === step.event && !isMistake,
+  )
+  if (fault !== undefined) return `${fault.title}.`
+  const texts = [...textsOf(step)]
+  const details = factsAt(timeline.plot, step.event).flatMap((fact) =>
+    fact.type === 'detail' ? fact.detail.type : [],
+  )
+  if (details.includes('resent')) texts.push('This is not its first try.')
+  else if (details.includes('askedNext')) texts.push('It still has no result.')
+  return [...new Set(texts)].join(' ')
+}
+
+type DecisionType = ServerDecision['type']
+
+/** A decision is left out if its event has one of these, which tells what came of it. */
+const impliedBy: Partial<Record<DecisionType, readonly DecisionType[]>> = {
+  timedOut: ['becameCandidate'],
+  voteCounted: ['becameLeader', 'becameCandidate'],
+  matchAdvanced: ['committed', 'commitWaits'],
+  commitLearned: ['appended', 'truncated'],
+  proposed: ['becameLeader', 'configurationTaken'],
+  configurationTaken: ['snapshotInstalled'],
+  readNoted: ['readConfirmed'],
+  readRefused: ['clientRefused'],
+  proposalRefused: ['clientRefused'],
+}
+
+function isImplied(decision: ServerDecision, all: readonly ServerDecision[]): boolean {
+  if (all.length === 1) return false
+  switch (decision.type) {
+    case 'stored':
+    case 'heartbeatAccepted':
+      return true
+    case 'applied':
+      return !decision.isRetry && decision.reply.type !== 'expired'
+    case 'becameFollower':
+      return decision.wasRole === 'follower'
+    case 'asked':
+      return decision.outcome.type === 'ok'
+    default:
+      return all.some(({ type }) => impliedBy[decision.type]?.includes(type))
+  }
+}
+
+/** Null if the decision's own sentence is as plain as the story's. */
+function decisionWords(
+  decision: ServerDecision,
+  { log, rules }: RaftNode,
+  all: readonly ServerDecision[],
+): string | null {
+  switch (decision.type) {
+    case 'becameCandidate': {
+      const begins = `begins term ${decision.term}`
+      return all.some(({ type }) => type === 'timedOut') ? `times out, and ${begins}` : begins
+    }
+    case 'voteGranted':
+      return decision.isPreVote ? null : `votes for ${decision.to} in term ${decision.term}`
+    case 'becameLeader':
+      return winWords(decision)
+    case 'proposed':
+      // A later decision of the same event may have replaced the entry.
+      if (termAt(log, decision.index) !== decision.term) return null
+      return `appends ${entryNames(log, decision.index)} to its own log`
+    case 'appended': {
+      const { added, lastIndex, from } = decision
+      return added === 0
+        ? null
+        : `stores ${entryNames(log, lastIndex - added + 1, lastIndex)} from ${from}`
+    }
+    case 'committed': {
+      const { fromIndex, toIndex, stored, voters } = decision
+      return `commits ${entryNames(log, fromIndex, toIndex)}, counting copies on ${stored} of ${voters} servers`
+    }
+    case 'commitLearned':
+      return `learns of the commit of ${entryNames(log, decision.fromIndex, decision.toIndex)}`
+    case 'applied':
+      return executionWords(decision, log)
+    case 'snapshotInstalled':
+      return `installs ${decision.from}’s snapshot`
+    case 'readConfirmed':
+      return obeysAll(rules)
+        ? 'has a majority’s confirmation that it leads'
+        : 'believes that it still leads'
+    default:
+      return null
+  }
+}
+
+/** The log no longer has the entries, but the story has noted them. */
+function replacementWords(facts: readonly Fact[]): string | null {
+  const fact = facts.find((each) => each.type === 'replacement')
+  if (fact === undefined || fact.writes.count === 0) return null
+  const { count: writes, first } = fact.writes
+  const names = writes > first.length ? count(writes, 'command') : listed(first.map(commandName))
+  return `${fact.isDeleted ? 'deletes' : 'replaces'} ${names}`
+}
+
+function winWords({ term, votes, voters }: DecisionOf<'becameLeader'>): string {
+  return `wins term ${term} with ${votes} of ${voters} votes`
+}
+
+function executionWords({ index, isRetry, reply }: DecisionOf<'applied'>, log: Log): string {
+  const name = entryNames(log, index)
+  if (isRetry) return `does not execute the retry of ${name}`
+  return reply.type === 'expired'
+    ? `does not execute ${name}, because its client has no session there`
+    : `applies ${name}`
+}
+
+/** The committed entries that a log lacks. Null if no other log still has them. */
+function missingIn(log: Log, { servers, committed }: World): string | null {
+  const whole = Object.values(servers)
+    .map(logOf)
+    .find((each) => termAt(each, committed.index) === committed.term)
+  if (whole === undefined) return null
+  const lacks = (index: number) =>
+    index > Math.max(log.baseIndex, whole.baseIndex) &&
+    termAt(log, logIndex(index)) !== termAt(whole, logIndex(index))
+  if (!lacks(committed.index)) return null
+  let from: number = committed.index
+  while (lacks(from - 1)) from--
+  return entryNames(whole, from, committed.index)
+}
