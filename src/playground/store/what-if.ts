@@ -32,8 +32,13 @@ function sourceLink(page: Page): string {
 }
 
 /** Hands the servers of a lesson's step to the learner. */
-export async function takeOverLesson(stores: Stores, tab?: DebugTab): Promise<void> {
-  const { cluster, viewStore } = stores
+export async function takeOverLesson(
+  stores: Stores & { readonly place?: { untilSaving(): Promise<void> } | undefined },
+  tab?: DebugTab,
+): Promise<void> {
+  const { cluster, viewStore, place } = stores
+  // The address must not name a run that a reload would not find.
+  await place?.untilSaving()
   // After Back, the step is a past moment of the lesson's run.
   if (cluster.state().moment !== null) await cluster.fork()
   const { branches, live } = cluster.state()

@@ -33,6 +33,8 @@ export interface Place {
   /** The run that the user is in now. */
   readonly shown: () => Stores
   readonly savedPages: () => Promise<SavedPages>
+  /** Resolves once a reload would find a “what if” of the shown page. */
+  readonly untilSaving: () => Promise<void>
   /** Leaves the page, and resolves once the sandbox can be used. */
   readonly showSandbox: () => Promise<void>
 }

@@ -119,6 +119,7 @@ function openTab(options: PlacesOptions, send: Tab['send']): Tab {
     sandbox: () => sandbox,
     shown: () => shown.getState().stores,
     savedPages,
+    untilSaving: async () => tab.page?.untilSaving(),
     showSandbox: () => showSandbox(tab),
   })
   const sandbox: Stores = { ...openStores(options.cluster, options.view), place: newPlace() }

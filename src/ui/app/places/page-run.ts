@@ -10,6 +10,8 @@ import { problemText } from '../../parts/use-request'
 /** The run of a demo, a lesson, a link or a file. */
 export interface PageRun {
   readonly stores: Stores
+  /** Resolves once a reload would find a “what if”. */
+  untilSaving(): Promise<void>
   /** Gives the live branch the address of a “what if”. */
   takeOver(): void
   /** Saves the “what if” that the address names, from now on. */
@@ -27,6 +29,7 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
     (await place.savedPages()).keepWhatIfs(cluster, (id) => whatIfs.has(id), signal),
   )
   const report = (error: unknown) => addNotice(clusterStore, problemText(error))
+  const untilSaving = async () => void (await keep().catch(report))
   const unsubscribe = cluster.subscribeToActs(onAct)
   // Chaos and scenarios begin a branch without an act, and the address of a “what if” must follow them too.
   let live = ''
@@ -46,12 +49,11 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
   stopScenario()
   return {
     stores,
+    untilSaving,
     takeOver() {
       saveMoment()
       // The address must not name a run that a reload would not find.
-      void keep()
-        .catch(report)
-        .then(() => signal.aborted || showWhatIf(stores))
+      void untilSaving().then(() => signal.aborted || showWhatIf(stores))
     },
     keepWhatIf() {
       whatIfs.add(whatIfIn(linkOf(viewStore.getState().route)) ?? '')

@@ -187,6 +187,18 @@ describe('Try it', () => {
     expect(textsOf('main').join()).toContain('notes sessions values')
   })
 
+  it('gets its address only once a reload would find it', async () => {
+    const app = await openSlides('#/learn/in-15-minutes/why-copies')
+    let hashWhenSaved = ''
+    vi.spyOn(app.place ?? expect.unreachable(), 'untilSaving').mockImplementation(async () => {
+      await Promise.resolve()
+      hashWhenSaved = location.hash
+    })
+    await app.press('Try it')
+    await arrivesAt(/try=/u)
+    expect(hashWhenSaved).toBe('#/learn/in-15-minutes/why-copies')
+  })
+
   it('tells the story once the lesson has its words, also when it is reopened', async () => {
     const app = await openSlides('#/learn/in-15-minutes/second-write')
     await app.press('Try it')
