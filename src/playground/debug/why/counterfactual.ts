@@ -32,7 +32,7 @@ interface Run {
 }
 
 /** No more events than this happen by themselves between two real ones, so that a replay always ends. */
-const maxOwnEvents = 2000
+const maxOwnEvents = 20_000
 
 /**
  * The run that follows `before` if some events of `steps` are left out. It repeats the others, and goes on until `end`.
@@ -51,11 +51,16 @@ export function* runWithout(
   for (const step of steps) {
     const { record, applied, event } = step
     const realAt = 'at' in record ? record.at : applied.world.at
-    for (const own of ownEvents(run, real, realAt, Infinity)) yield { ...own, realEvent: event - 1 }
+    // A stretch that the recording has left out has no moments to keep.
+    const isGap = record.type === 'skip'
+    for (const own of ownEvents(run, real, realAt, isGap ? -1 : Infinity))
+      yield { ...own, realEvent: event - 1 }
     const at = micros(Math.max(realAt, run.world.at))
     const replayed = { ...step, before: real }
     const repeated = { ...replayed, record: withOwnTimeouts(replayed, run.world, at) }
-    const records = repeatRecord({ step: repeated, world: run.world, at, skip: () => {} })
+    const records = isGap
+      ? []
+      : repeatRecord({ step: repeated, world: run.world, at, skip: () => {} })
     if (!omitted.includes(event))
       for (const each of records) yield { ...add(run, each), realEvent: event }
     else if (record.type === 'discard') spareMessage(run, records)

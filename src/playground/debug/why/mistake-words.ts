@@ -244,16 +244,20 @@ const durability = {
     const act = `sends ${peerName(first?.to ?? 'others')} a promise`
     return [act, ' that is not on its disk yet', 'waited for its disk']
   },
-  rememberVote: ({ was: { disk } }) => [
-    'forgets its vote',
-    ` for ${disk.votedFor} in term ${disk.currentTerm} when it restarts`,
-    'read the vote from its disk',
-  ],
-  rememberTerm: ({ was }) => [
-    'forgets its term',
-    ', and restarts in term 0',
-    `read term ${currentTermOf(was)} from its disk`,
-  ],
+  // A write that was in progress at the crash may have reached the disk.
+  rememberVote({ was, step }) {
+    const { votedFor, currentTerm } = (step.applied.world.servers[was.id] ?? was).disk
+    const rest = ` for ${votedFor} in term ${currentTerm} when it restarts`
+    return ['forgets its vote', rest, 'read the vote from its disk']
+  },
+  rememberTerm({ was, step }) {
+    const { currentTerm } = (step.applied.world.servers[was.id] ?? was).disk
+    return [
+      'forgets its term',
+      ', and restarts in term 0',
+      `read term ${currentTerm} from its disk`,
+    ]
+  },
 } satisfies Partial<Lapses>
 
 const snapshots = {

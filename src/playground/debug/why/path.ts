@@ -5,6 +5,7 @@ import type { Timeline } from '../../story/timeline/timeline-data'
 import {
   decidingCause,
   isFault,
+  isTooFarBack,
   isTrouble,
   isWin,
   needsRow,
@@ -26,7 +27,10 @@ interface ProvedPath {
 }
 
 const startedNote = 'Without it, a replay does not get there.'
-const decidedNote = 'Without it, this election ends otherwise in a replay.'
+const timerNote = 'Without it, that timer would not have run out.'
+const winNote = 'Without it, nobody wins in a replay.'
+const voteNote = 'Without it, a replay gives that vote.'
+const unprovedNote = 'It is too long ago for a replay, so this is not proved.'
 const unexplainedNote = 'No recent fault explains this alone.'
 
 /**
@@ -52,7 +56,7 @@ export async function provedPath(
   else if (suspect !== undefined && !hasMistake) notes.set(first.event, unexplainedNote)
   const isElection = outcome !== undefined && outcome !== first && !hasMistake
   const decided = isElection ? await decidingCause(trial, outcome, started) : undefined
-  if (decided !== undefined) notes.set(decided, decidedNote)
+  if (decided !== undefined) notes.set(decided, isWin(outcome ?? first) ? winNote : voteNote)
   const kept = decided === undefined ? events : [events[0], first.event]
   const all = [...kept, started, decided].filter((event) => event !== undefined)
   return { events: all.toSorted((a, b) => b - a), notes }
@@ -63,8 +67,12 @@ async function startOf(
   effect: Fact,
   suspect: Fact | undefined,
 ): Promise<{ readonly event: number; readonly note: string } | undefined> {
+  if (suspect !== undefined && isTooFarBack(trial, suspect.event, effect))
+    return { event: suspect.event, note: unprovedNote }
   const event = await provedCause(trial, effect, suspect?.event)
-  if (event !== undefined) return { event, note: startedNote }
+  // The panel's own replay would keep a timeout by hand.
+  const isByHand = effect.isAct && (effect.type === 'vote' || effect.type === 'stuck')
+  if (event !== undefined) return { event, note: isByHand ? timerNote : startedNote }
   if (suspect?.type !== 'crash' && suspect?.type !== 'restart') return undefined
   const others = suspect.type === 'crash' ? 'crashes' : 'restarts'
   const note = `No single one explains this. Without it and the ${others} beside it, a replay does not get there.`

@@ -59,7 +59,7 @@ function told(first: World, steps: readonly RecordedStep[]) {
 const three = 'cluster S1 S2 S3; seed 1; opt noop=true; timeout S1; settle'
 const five = 'cluster S1 S2 S3 S4 S5; seed 1; opt noop=true; timeout S1; settle'
 const started = 'Without it, a replay does not get there.'
-const decided = 'Without it, this election ends otherwise in a replay.'
+const decided = 'Without it, nobody wins in a replay.'
 
 describe('a chain names', () => {
   it.each([
@@ -94,7 +94,10 @@ describe('a chain names', () => {
 
   it('the cut that has left a candidate’s log too old', async () => {
     const lines = `${three}; cut S1>S3; put A x=1 @S1; settle; heal; crash S1; timeout S3; settle`
-    expect(await provedIn(lines, /too few/u)).toEqual([`crash S1: ${started}`, `links: ${decided}`])
+    expect(await provedIn(lines, /too few/u)).toEqual([
+      'crash S1: Without it, that timer would not have run out.',
+      'links: Without it, a replay gives that vote.',
+    ])
   })
 
   it('restarts together, if either is enough', async () => {
@@ -168,6 +171,28 @@ it.each(Object.entries({ randomActs, mixedActs, handOverActs }))(
     expect(new Set(blamed)).toEqual(new Set(['another']))
   },
 )
+
+it('under random loss, no chain blames a later delay of one more millisecond', async () => {
+  const rule = { delayMinMs: 10, delayMaxMs: 21, lossPercent: 35, duplicatePercent: 0 }
+  const named = new Set<number>()
+  for (const seed of [1, 2, 3, 4, 5, 6]) {
+    const acts: Act[] = [
+      link(35, 0),
+      () => ({ type: 'link', which: { type: 'servers' }, rule }),
+      put('1'),
+      put('2'),
+    ]
+    const { first, steps } = await playActs(acts, seed, { ...paperOptions, sticky: false })
+    const changes = steps.filter(({ record }) => record.type === 'links').map(({ event }) => event)
+    const { story, why } = told(first, steps)
+    for (const { event, whyEvent = event } of story.filter(
+      (step) => step.event > (changes[1] ?? 0),
+    ))
+      for (const each of await why(whyEvent))
+        if (changes.includes(each.event)) named.add(changes.indexOf(each.event))
+  }
+  expect([...named]).toEqual([0])
+})
 
 /** Plants a harmless fault after every second act, and says for each proved link of each chain whether it is one. */
 async function blamedWithDecoys(acts: readonly Act[], seed: number) {

@@ -1,6 +1,7 @@
 import { digest } from '../../../core/lib/digest'
 import { micros } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import { afterMs } from '../../../runtime/cluster/task-queue'
 import { inSlices } from '../../../runtime/recording/in-slices'
 import type { Fact } from '../../story/facts/fact'
 import { observe } from '../../story/facts/observe'
@@ -36,7 +37,7 @@ interface Variant {
   readonly reseed?: number
 }
 
-/** A search tries the latest faults, as long as their replays together have no more events than this. */
+/** A search tries the latest faults, as long as together they lie no more than this many events back. */
 const maxFaults = 12
 const maxReplayedEvents = 20_000
 
@@ -58,6 +59,10 @@ export function isTrouble(fact: Fact): boolean {
   return ['stepDown', 'stuck', 'crash', 'catchUp'].includes(fact.type)
 }
 
+export function isTooFarBack({ start }: Trial, fault: number, effect: Fact): boolean {
+  return fault < start || effect.event - fault > maxReplayedEvents
+}
+
 /** The fault without which a fact does not happen: the suspect, or else the latest such. Undefined if there is none. */
 export function provedCause(
   trial: Trial,
@@ -65,8 +70,8 @@ export function provedCause(
   suspect: number | undefined,
 ): Promise<number | undefined> {
   const faults = faultsBefore(trial, effect.event).filter((each) => each !== suspect)
-  const tried = suspect === undefined || suspect < trial.start ? faults : [suspect, ...faults]
-  return firstFault(trial, tried, probeOf(effect), false, suspect)
+  const tried = suspect === undefined ? faults : [suspect, ...faults]
+  return firstFault(trial, tried, probeOf(effect), false)
 }
 
 /** Whether a fact does not happen without the suspect and the others of its type in a row with it, such as three restarts. */
@@ -102,7 +107,10 @@ export async function decidingCause(
   const isIn = ({ record, applied }: RecordedStep) =>
     'server' in record &&
     record.server === news.voter &&
-    applied.decisions.some((each) => each.type === 'voteGranted' && each.to === news.server)
+    applied.decisions.some(
+      (each) =>
+        each.type === 'voteGranted' && each.to === news.server && each.isPreVote === news.isPreVote,
+    )
   return firstFault(trial, faults, { event, isIn }, true)
 }
 
@@ -125,37 +133,42 @@ async function firstFault(
   faults: readonly number[],
   probe: Probe,
   happens: boolean,
-  suspect?: number,
 ): Promise<number | undefined> {
   let replayed = 0
   for (const fault of faults) {
     replayed += probe.event - fault
     if (replayed > maxReplayedEvents) return undefined
     if ((await happensIn(trial, { from: fault, omitted: [fault] }, probe)) !== happens) continue
-    if (fault === suspect || !(await isByChance(trial, fault, probe, happens))) return fault
+    if (await isConfirmed(trial, fault, probe, happens)) return fault
   }
   return undefined
 }
 
 /**
- * Where messages are lost at random, any change loses other ones, and so may change the outcome. A fault must then make
- * the same difference with other seeds too.
+ * Whether the difference is the fault's: a replay that keeps it must go as the real run did. Where messages are lost at
+ * random, any change loses other ones, so there it must also make the same difference with other seeds.
  */
-async function isByChance(
+async function isConfirmed(
   trial: Trial,
   fault: number,
   probe: Probe,
   happens: boolean,
 ): Promise<boolean> {
-  const { links } = await trial.cluster.worldAt(probe.event, trial.branch.id)
-  const rules = [links.servers, ...Object.values(links.single)]
-  if (rules.every(({ lossPercent }) => lossPercent === 0)) return false
-  for (const reseed of [1, 2, 3]) {
-    const withFault = { from: fault, omitted: [], reseed }
-    if ((await happensIn(trial, withFault, probe)) === happens) return true
-    if ((await happensIn(trial, { ...withFault, omitted: [fault] }, probe)) !== happens) return true
+  const control = { from: fault, omitted: [] }
+  if ((await happensIn(trial, control, probe)) === happens) return false
+  const lossAt = async (event: number) => {
+    const { links } = await trial.cluster.worldAt(event, trial.branch.id)
+    const rules = [links.servers, ...Object.values(links.single)]
+    return rules.reduce((sum, { lossPercent }) => sum + lossPercent, 0)
   }
-  return false
+  const isTheLoss = (await lossAt(fault)) > (await lossAt(fault - 1))
+  if (isTheLoss || (await lossAt(probe.event)) === 0) return true
+  for (const reseed of [1, 2, 3]) {
+    if ((await happensIn(trial, { ...control, reseed }, probe)) === happens) return false
+    if ((await happensIn(trial, { from: fault, omitted: [fault], reseed }, probe)) !== happens)
+      return false
+  }
+  return true
 }
 
 /**
@@ -167,6 +180,9 @@ async function happensIn(
   { from, omitted, reseed = 0 }: Variant,
   { event, isIn, isUnique = false, lateTimeouts = 1 }: Probe,
 ): Promise<boolean> {
+  // Many short replays in a row must not keep the page from drawing either.
+  onSlice?.()
+  await afterMs(0)
   const real = await cluster.worldAt(from - 1, id)
   const before = { ...real, header: { ...real.header, seed: real.header.seed ^ reseed } }
   const steps = await cluster.events(from, event, id)

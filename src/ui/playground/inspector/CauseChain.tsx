@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 
 import { capital, grouped } from '../../../core/explain/words'
 import { shownName } from '../../../core/invariants/shown-name'
@@ -65,7 +65,8 @@ export function CauseChain({ selection, fallback = null }: CauseChainProps) {
       ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null, { subject })
       : markMistake(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
   )
-  if (symptom === null && (links == null || links.length < 2)) return fallback
+  const isTelling = links != null && (links.length > 1 || links[0]?.proof !== undefined)
+  if (symptom === null && !isTelling) return fallback
   // Only an event's panel begins with the chain. Any other one stays where it is.
   const isRevealed = selection.type === 'event'
   const broken = violations.map((each) =>
