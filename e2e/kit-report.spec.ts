@@ -71,7 +71,7 @@ test('a broken rule comes before a failed assertion', async ({ cluster, expectRe
       "await cluster.deliver('RequestVote', { to: 'S3' })",
       "expect(await cluster.servers('all')).toEqual([])",
     ])
-    expect(story).toMatch(new RegExp(`${moment} .*Terms and Votes is broken.*\n.*run opens here`))
+    expect(story).toMatch(new RegExp(`${moment} .*“Terms and Votes” is broken.*\n.*run opens here`))
     expect(story).toMatch(
       /^Why Terms and Votes is broken.*\n\d+ The mistake: S3 votes .*rule is off/,
     )

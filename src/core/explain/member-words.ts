@@ -46,7 +46,7 @@ export function describeAdminRequest(ask: AdminRequest): string {
     case 'transfer':
       return `transfer its leadership to ${ask.to}`
     case 'changeVoters':
-      return `make ${list(ask.voters)} the voters${ask.how === 'joint' ? ' by joint consensus' : ''}`
+      return `make ${list(ask.voters)} the ${ask.voters.length === 1 ? 'only voter' : 'voters'}${ask.how === 'joint' ? ' by joint consensus' : ''}`
     case 'addServer':
       return `add ${ask.server} as ${ask.as}`
     case 'removeServer':

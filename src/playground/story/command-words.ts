@@ -99,6 +99,10 @@ function openWords({ command, event }: EpisodeOf<'command'>): Words {
       const need = command.mode === 'readIndex' ? ' This kind of read waits for one.' : ''
       return waits(`${route}, which cannot exchange messages with a majority.${need}`)
     }
+    case 'notApplied':
+      return waits(
+        `${full} waits. ${forwardedTo ?? 'The leader'} has confirmed that index ${command.awaited} is committed, but ${to} has not applied it yet.`,
+      )
     case 'noContact':
       return waits(`${route}, but cannot exchange messages with it.`)
     case 'ownTerm':
@@ -252,6 +256,10 @@ function readWords(command: Command, result: Done): Words {
     const sentence = `${server} has replied ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
   }
+  if (command.lostWrite !== null) {
+    const sentence = `${server} has replied ${answer}. That is wrong. ${commandName(command.lostWrite)} was committed and confirmed before the read was sent, but ${server}’s log lacks it.`
+    return { title: `${title}, which is wrong`, sentence }
+  }
   // Without this, the answer would look stale after the step of the write.
   const overlap =
     overlapping === null
@@ -341,7 +349,17 @@ export function leadingCounts(counts: Counts): readonly (readonly [string, numbe
 }
 
 /** A load, endless elections or the early part of a long run, in numbers. */
-export function sumWords({ counts }: EpisodeOf<'sum'>): StepWords {
+export function sumWords({ counts, deposed = [] }: EpisodeOf<'sum'>): StepWords {
+  const words = countsWords(counts)
+  if (deposed.length === 0) return words
+  const ended = `${doing(deposed, 'has', 'have')} stepped down`
+  const leaderEnd = `${ended}.`
+  if (Object.keys(counts).length === 0)
+    return { ...words, title: ended, sentence: leaderEnd, leaderEnd }
+  return { ...words, sentence: `${words.sentence} Meanwhile, ${leaderEnd}`, leaderEnd }
+}
+
+function countsWords(counts: Counts): StepWords {
   const { skipped = 0, writes = 0 } = counts
   const parts = Object.entries(countedWords).flatMap(([what, [name, how]]) => {
     const n = counts[what as Counted] ?? 0

@@ -3,7 +3,7 @@ import { votersOf } from '../../core/raft/index'
 import type { Ballot, Candidacy, Resignation, Win } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { failedVoteOf, isRefusal } from './plot/tell-elections'
-import { doing, noMajority, reachText } from './reach-words'
+import { asVoters, contactText, doing, isAlone, noMajority } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer, Words } from './story-step'
 
 type Election = EpisodeOf<'election'>
@@ -23,7 +23,8 @@ function electionWords(election: Election): StepWords {
   const atMoment = { ...election, candidacies: election.shown }
   const words = momentWords(atMoment)
   const sentence = `${outsidersText(election)}${words.sentence}`
-  return { kind: 'election', ...words, sentence, whyEvent: whyEventOf(atMoment), ...votes }
+  const end = election.deposed !== null && { leaderEnd: `${election.deposed} has stepped down.` }
+  return { kind: 'election', ...words, sentence, whyEvent: whyEventOf(atMoment), ...votes, ...end }
 }
 
 /** A vote that has failed is explained by its last refusal. */
@@ -100,7 +101,7 @@ export function isUp(server: string, { term, shown }: Election): boolean {
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
 function lossWords(loser: Candidacy, deposed: string | null): Words {
   const { server, term, isOutside, ballots, tries } = loser
-  const score = `${tallyOf(loser)} of ${Object.keys(ballots).length}`
+  const score = `${tallyOf(loser) === 0 ? 'none of the' : `only ${tallyOf(loser)} of`} ${Object.keys(ballots).length}`
   const others = Object.entries(ballots).filter(
     ([voter, { type }]) => voter !== deposed || type === 'logBehind',
   )
@@ -111,7 +112,7 @@ function lossWords(loser: Candidacy, deposed: string | null): Words {
   const terms = termsText(term - tries + 1, term)
   return {
     title: `${server} gets too few votes in ${terms}`,
-    sentence: `${server} gets only ${score} votes in ${tries > 1 ? 'each of ' : ''}${terms}${reasons === '' ? '' : `${because}${reasons}`}.`,
+    sentence: `${server} gets ${score} votes in ${tries > 1 ? 'each of ' : ''}${terms}${reasons === '' ? '' : `${because}${reasons}`}.`,
   }
 }
 
@@ -330,19 +331,23 @@ function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
   const keepsTerm =
     servers.length === 1 ? 'it does not raise its term' : 'they do not raise their terms'
   const outdated = isOutdated
-    ? ` ${doing(servers, 'still counts', 'still count')} ${listed(votersOf(reach.configuration), 9)} as the voters.`
+    ? ` ${doing(servers, 'still counts', 'still count')} ${asVoters(votersOf(reach.configuration))}.`
     : ''
   const anyTry =
     minority.length > servers.length ? `new try by ${listed(minority.toSorted(), 9)}` : 'try'
-  const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
+  const reaches = `${servers.length === 1 ? '' : 'each '}${contactText(reach, servers)}`
+  const so = isAlone(reach, servers) ? 'Without a majority,' : `That is ${noMajority(reach)}, so`
   return {
     kind: 'election',
     title: `${doing(servers, 'asks', 'ask')} for ${wanted}, but cannot win`,
-    sentence: `${asked}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : `every ${anyTry} fails`}.${outdated}`,
+    sentence: `${asked}, but ${reaches}. ${so} ${isPreVote ? keepsTerm : `every ${anyTry} fails`}.${outdated}`,
   }
 }
 
-function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords {
+export function handOverWords({
+  server,
+  to,
+}: Pick<EpisodeOf<'handOver'>, 'server' | 'to'>): StepWords {
   return {
     kind: 'election',
     title: `${server} begins a handover to ${to}`,
@@ -361,7 +366,8 @@ function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords 
 function stepDownWords(resignation: Resignation): StepWords {
   const title = `${resignation.server} steps down`
   const sentence = resignationSentence(resignation)
-  return { kind: 'stepDown', title, sentence, shortSentence: reasonSentence(resignation) }
+  const shortSentence = reasonSentence(resignation)
+  return { kind: 'stepDown', title, sentence, shortSentence, leaderEnd: `${title}.` }
 }
 
 export function resignationSentence(resignation: Resignation): string {

@@ -5,7 +5,7 @@ import { quorumText } from '../../core/world/quorum-texts'
 import type { Incident, MembersChange, Writes } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { commandName } from './command-words'
-import { doing, reachText } from './reach-words'
+import { asVoters, contactText, doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 /** The words for each type of episode that is about logs or members. */
@@ -30,8 +30,10 @@ function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
     ? doing(servers, 'deletes', 'delete')
     : doing(servers, 'replaces', 'replace')
   const title = `${does} ${what}`
-  if (episode.justAppended > 0 && servers.length === 1 && !wasCommitted && !isDeleted)
-    return { kind: 'replacement', title, sentence: justAppendedSentence(episode) }
+  if (episode.justAppended > 0 && servers.length === 1 && !wasCommitted && !isDeleted) {
+    const leaderEnd = `${servers[0]} steps down.`
+    return { kind: 'replacement', title, sentence: justAppendedSentence(episode), leaderEnd }
+  }
   const how = isDeleted
     ? ', although the leader’s entries don’t conflict'
     : ' with the leader’s entries'
@@ -61,7 +63,7 @@ function justAppendedSentence(episode: EpisodeOf<'replacement'>): string {
       ? [`an entry at index ${fromIndex}`, 'that entry, which was']
       : [`${justAppended} entries from index ${fromIndex}`, 'those entries, which were']
   const appends = `${servers[0]} still acts as leader and appends ${entries}.`
-  return `${appends} It then reads the new leader’s messages, and replaces ${lost} never committed.`
+  return `${appends} It then reads the new leader’s messages, steps down, and replaces ${lost} never committed.`
 }
 
 function retriedText(indexes: readonly number[]): string {
@@ -134,9 +136,8 @@ function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
 function membersWords(episode: EpisodeOf<'members'>): StepWords {
   const { server, stage, after, obstacle } = episode
   const kind = 'members'
-  const voters = listed(after.voters, 9)
   if (stage === 'byHand') {
-    const sentence = `${server} is set by hand to count ${voters} as the voters. No other server agreed to that.`
+    const sentence = `${server} is set by hand to count ${asVoters(after.voters)}. No other server agreed to that.`
     return { kind, title: `${server} gets other voters by hand`, sentence }
   }
   if (stage === 'appended') {
@@ -144,7 +145,7 @@ function membersWords(episode: EpisodeOf<'members'>): StepWords {
     const why =
       obstacle === null
         ? 'That is not committed yet.'
-        : `It ${obstacle.contact} only ${reachText(obstacle)}, so it cannot commit that.`
+        : `It ${contactText(obstacle, [server])}, so it cannot commit that.`
     const title = obstacle === null ? `${server} appends ${change}` : `${capital(change)} waits`
     const joint = obstacle === null && isJoint(after) ? ` ${jointBeginsText(episode)}` : ''
     return { kind, title, sentence: `${server} has ${change} in its log. ${why}${joint}` }
@@ -202,7 +203,7 @@ function changeWords(episode: EpisodeOf<'members'>): { title: string; detail: st
   const { before, after, isQuorumWeak, isSuperseded } = episode
   const majority = isSuperseded ? '' : ` A majority is now ${quorumText(after)}.`
   if (isJoint(after)) {
-    const next = `. A later entry ends it, and leaves ${listed(after.voters, 9)} as the voters.`
+    const next = `. A later entry ends it, and leaves ${asVoters(after.voters)}.`
     const title = 'Joint consensus is committed'
     if (isQuorumWeak) return { title, detail: next }
     return {
@@ -213,7 +214,7 @@ function changeWords(episode: EpisodeOf<'members'>): { title: string; detail: st
   if (isJoint(before))
     return {
       title: 'Joint consensus ends',
-      detail: `. The voters are ${listed(after.voters, 9)}.${majority}`,
+      detail: `. The ${after.voters.length === 1 ? 'only voter is' : 'voters are'} ${listed(after.voters, 9)}.${majority}`,
     }
   const promoted = after.voters.filter((id) => !before.voters.includes(id))
   const removed = members(before).filter((id) => !members(after).includes(id))

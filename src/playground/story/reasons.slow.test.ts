@@ -198,7 +198,7 @@ describe('a change of members', () => {
   it('is named if a candidate has missed it', async () => {
     const changed = 'part S3|S1,S2,S4,S5; remove S4; settle; remove S5; settle'
     expect((await told(`${changed}; timeout S3`)).at(-1)).toMatchInlineSnapshot(
-      `"S3 has asked for votes, but reaches only 1 of 5 servers. That is no majority, so every try fails. S3 still counts S1, S2, S3, S4 and S5 as the voters."`,
+      `"S3 has asked for votes, but reaches no other voter. Without a majority, every try fails. S3 still counts S1, S2, S3, S4 and S5 as the voters."`,
     )
   })
 })
@@ -365,7 +365,7 @@ it('a stale read says so if the write that it misses had no reply yet', async ()
       "S4 times out, asks for votes and wins term 1 with 3 of 5 votes.",
       "S4 stores x=1 on all 5 servers. A majority is enough, so it is committed.",
       "A partition splits the network. S4 still leads and reaches a majority, but not S5.",
-      "S5 has asked for pre-votes, but reaches only 1 of 5 servers. That is no majority, so it does not raise its term.",
+      "S5 has asked for pre-votes, but reaches no other voter. Without a majority, it does not raise its term.",
       "The link S4 → C1 is cut. S4 still leads and reaches a majority, but not S5.",
       "S4 stores x=2 on 4 of 5 servers. A majority is enough, so it is committed.",
       "The reply was lost, so the client has sent x=2 again. S4 knows it from the client’s session, and does not execute it again.",

@@ -34,6 +34,8 @@ export interface StoryStep {
   readonly sentence: string
   /** Stands for `sentence` before or after the sentence of another step at the same moment, which tells the effect. */
   readonly shortSentence?: string
+  /** The shortest sentence about a leader's end that the step tells. No caption leaves it out. */
+  readonly leaderEnd?: string
   /** The event whose decision explains the step, if that is not `event`. */
   readonly whyEvent?: number
   /** Whether a violation or a wrong answer depends on what happens at its moment. */

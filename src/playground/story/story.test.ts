@@ -771,7 +771,7 @@ settle`)
   it('a pre-candidate that is cut off keeps its term', async () => {
     const story = await storyAfter('opt prevote=true; part S3|S1,S2; timeout S3; settle')
     expect(sentences(story).at(-1)).toMatchInlineSnapshot(
-      `"S3 has asked for pre-votes, but reaches only 1 of 3 servers. That is no majority, so it does not raise its term."`,
+      `"S3 has asked for pre-votes, but reaches no other voter. Without a majority, it does not raise its term."`,
     )
   })
 
@@ -844,7 +844,7 @@ settle`)
 
   it('a violation keeps its cause where both sentences are too long', async () => {
     expect(sentences(await storyAfter('crash S3 erase; restart S3')).at(-1)).toMatchInlineSnapshot(
-      `"S3 restarts with an empty disk. Terms and Votes is broken. S3 went back from term 1 to 0."`,
+      `"S3 restarts with an empty disk. “Terms and Votes” is broken. S3 went back from term 1 to 0."`,
     )
   })
 

@@ -212,14 +212,19 @@ function violationSteps(
   })
 }
 
-/** Steps with the same moment are one. It has the last one's kind, the cause first in its title, and as many sentences as fit. */
+/**
+ * Steps with the same moment are one. It has the last one's kind, the cause first in its title, and as many sentences
+ * as fit. A leader's end is told even if it does not fit.
+ */
 function joined(steps: readonly StoryStep[]): StoryStep {
   const parts = steps.length === 1 ? steps : steps.map(shortened)
   return parts.reduce((before, step, i) => {
     const both = [`${before.sentence} ${step.sentence}`]
     // If both sentences are too long, a title can stand for the first.
-    if (['stepDown', 'repair', 'outcome', 'members'].includes(before.kind))
+    if (before.leaderEnd === undefined && ['repair', 'outcome', 'members'].includes(before.kind))
       both.push(`${before.title}. ${step.sentence}`, `${steps[0]?.title}. ${step.sentence}`)
+    const least =
+      before.leaderEnd === undefined || step.leaderEnd !== undefined ? [] : [before.leaderEnd]
     return {
       ...before,
       ...step,
@@ -237,7 +242,8 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         i < 3
           ? `${before.title}; ${step.title}`
           : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
-      sentence: both.find(({ length }) => length <= longestJoined) ?? step.sentence,
+      sentence:
+        both.find(({ length }) => length <= longestJoined) ?? [...least, step.sentence].join(' '),
     }
   })
 }

@@ -1,5 +1,5 @@
 import { fullName } from './command-words'
-import { isYes } from './election-words'
+import { handOverWords, isYes } from './election-words'
 import type { Fact } from './facts/fact'
 import type { Episode } from './plot/episodes'
 import { isAtLeader } from './plot/plot'
@@ -57,6 +57,10 @@ function collect(episode: Episode, toldUpTo = -1): readonly Substep[] {
   words.addRepair(episode.trail, addToRepair)
   if (!isEnded) words.addAnswers(episode.trail, addToRepair)
   const add = adderFor({ subject: subjectOf(episode) })
+  if (episode.type === 'election' && episode.handOver !== undefined) {
+    const { title, sentence } = handOverWords(episode.handOver)
+    adderFor({})(episode.handOver, title, sentence)
+  }
   if (episode.type === 'election' && (isEnded || isUnderWay(episode))) {
     // Of the step's earlier terms, only the last has substeps, so that endless elections stay short.
     const overtaken = { ...episode, term: episode.term - 1, deposed: null, end: null }

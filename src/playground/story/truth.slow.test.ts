@@ -180,7 +180,7 @@ it('tells of an entry that a thawed leader appends and replaces in one step', as
   expect(checkStory(first, steps).falseOnes).toEqual([])
   const step = story.find((each) => each.kind === 'replacement') ?? expect.unreachable()
   expect(step.sentence).toMatchInlineSnapshot(
-    `"S3 still acts as leader and appends an entry at index 4. It then reads the new leader’s messages, and replaces that entry, which was never committed."`,
+    `"S3 still acts as leader and appends an entry at index 4. It then reads the new leader’s messages, steps down, and replaces that entry, which was never committed."`,
   )
   const event = steps.find((each) => each.event === step.event) ?? expect.unreachable()
   expect(sentencesOf(event)[0]?.text).toMatchInlineSnapshot(`"adds index 4 to its log in term 1"`)

@@ -1,7 +1,6 @@
-import { listed } from '../../core/explain/words'
 import { commandText } from '../../core/invariants/checker'
 import type { Episode } from './plot/episodes'
-import type { Violation } from './timeline/mark'
+import { brokenText, type Violation } from './timeline/mark'
 import { commandName } from './command-words'
 import type { StepWords } from './story-step'
 
@@ -14,8 +13,7 @@ export function violationWords(
   episodes: readonly Episode[],
   maxLength: number,
 ): StepWords {
-  const names = violations.map(({ invariant }) => invariant)
-  const title = `${listed(names)} ${names.length === 1 ? 'is' : 'are'} broken`
+  const title = brokenText(violations.map(({ invariant }) => invariant))
   const reasons = violations.flatMap((each) => reasonOf(each, episodes) ?? [])
   const whole = [`${title}.`, ...reasons].join(' ')
   const sentence = whole.length <= maxLength ? whole : `${title}. ${reasons[0]}`

@@ -16,6 +16,8 @@ interface Duty {
   readonly words: RegExp
   /** Whether a substep is enough, because its step may end with another server. */
   readonly isDetail?: boolean
+  /** Whether a sentence must tell it. A title or a count is not enough. */
+  readonly isVital?: boolean
 }
 
 export const nothingToTell = 'the run has nothing that a story must tell'
@@ -25,7 +27,7 @@ const sameActEvents = 16
 
 /**
  * What the story of a run leaves out, tells late, or changes after the user has acted. The rules read the records and
- * the decisions themselves, and don't use the story's facts. What is summed up need not be told.
+ * the decisions themselves, and don't use the story's facts. What is summed up need not be told, except a leader's end.
  */
 export function gapsOfStory(first: World, steps: readonly RecordedStep[]): readonly string[] {
   const duties: Duty[] = []
@@ -47,10 +49,13 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
   const story = storyOf(timeline)
   if (duties.length === 0) return [nothingToTell]
   // A sum stands for all that happened since the step before it.
-  const isCounted = (event: number) => story.find((step) => step.event >= event)?.kind === 'load'
-  const untold = duties.filter(({ event, words, isDetail }) => {
+  const stepAfter = (event: number) => story.find((step) => step.event >= event)
+  const isCounted = (event: number) => stepAfter(event)?.kind === 'load'
+  const untold = duties.filter(({ event, words, isDetail, isVital }) => {
+    if (isCounted(event)) return isVital === true && !words.test(stepAfter(event)?.sentence ?? '')
     const end = nextAct(duties, event)
-    const isTold = (step: StoryStep) => words.test(`${step.title}. ${step.sentence}`)
+    const isTold = ({ title, sentence }: StoryStep) =>
+      words.test(isVital === true ? sentence : `${title}. ${sentence}`)
     const parts = isDetail === true ? inBothGrains(story) : story
     return !parts.some((step) => event <= step.event && step.event < end && isTold(step))
   })
@@ -61,9 +66,9 @@ export function gapsOfStory(first: World, steps: readonly RecordedStep[]): reado
       ),
   )
   return [
-    ...[...untold, ...untoldWaits(steps, story)]
-      .filter(({ event }) => !isCounted(event))
-      .map(({ event, what }) => `${event}: ${what}`),
+    ...[...untold, ...untoldWaits(steps, story).filter(({ event }) => !isCounted(event))].map(
+      ({ event, what }) => `${event}: ${what}`,
+    ),
     ...moved.filter(({ event }) => !isCounted(event)).map((step) => `moved: ${step.sentence}`),
   ]
 }
@@ -163,7 +168,10 @@ function consequencesOf(step: RecordedStep, first: World, retried: Set<string>):
     if (decision.type === 'becameLeader')
       return duty(`the win of ${raft.id}`, new RegExp(`${raft.id} wins term ${decision.term}`, 'u'))
     if (decision.type === 'becameFollower' && decision.wasRole === 'leader')
-      return duty(`the end of ${raft.id}`, /steps down|stepped down|andover/u)
+      return {
+        ...duty(`the end of ${raft.id}`, /steps down|stepped down|hands over|take over/u),
+        isVital: true,
+      }
     if (decision.type === 'commitWaits' && decision.index > applied.world.committed.index)
       return isFirst(retried, `term ${decision.term}`) ? duty('a wait', /may not commit/u) : []
     if (decision.type !== 'applied' || !decision.isRetry || raft.role.type !== 'leader') return []

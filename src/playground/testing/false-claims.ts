@@ -208,6 +208,18 @@ const claims: readonly Claim[] = [
       listOf(ids).every((id) => contactsOf(world, id, verb).length === Number(n)),
   ],
   [
+    about(
+      String.raw`(?:(?:has|have) asked for (?:pre-)?votes, but (?:each )?|has .* in its log\. It )${contact} (?:no other|no|neither) voter`,
+    ),
+    ({ world }, ids, verb) =>
+      listOf(ids).every((id) => contactsOf(world, id, verb).every((each) => each === id)),
+  ],
+  [
+    /index (\d+) is committed, but (S\d) has not applied it yet/u,
+    ({ world }, index, id) =>
+      (world.servers[serverId(id)]?.server?.lastApplied ?? Infinity) < Number(index),
+  ],
+  [
     /to (S\d), which cannot exchange messages with a majority/u,
     ({ world }, id) => !hasMajority(world, id),
   ],
@@ -624,6 +636,7 @@ function hasRefused(facts: Facts, id: string, term: number): boolean {
 
 /** Whether a count such as `1 of 3 servers` is no quorum. In joint consensus, one half without a majority is enough. */
 function isMinority(counted: string): boolean {
+  if (/^(?:no|neither) /u.test(counted)) return true
   return [...counted.matchAll(/(\d+) of (?:the (?:old|new) )?(\d+)/gu)].some(
     ([, some, all]) => Number(some) * 2 <= Number(all),
   )

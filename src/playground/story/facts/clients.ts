@@ -20,6 +20,7 @@ import { recounted } from './copies'
 import { noteDetail } from './details'
 import type { Command, Counts, Obstacle } from './fact'
 import { joinsLoad } from './load'
+import { lostWriteOf, rememberConfirmed, valueAfter } from './lost-writes'
 import { note, noteCounts, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 
@@ -189,7 +190,9 @@ const unsent = {
   releasedAt: null,
   round: null,
   confirmedAt: null,
+  awaited: null,
   readBy: {},
+  lostWrite: null,
   answer: null,
   overlapping: null,
   result: null,
@@ -201,8 +204,7 @@ function latestValue({ world, known }: Observer, key: string): Command['latest']
   const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
   if (ahead === undefined) return null
   const { operation, entry, reply, result } = executedWrites(known.commands, key).at(-1) ?? {}
-  const replied = reply?.type === 'ok' && operation?.type !== 'delete' ? reply.value : null
-  const written = operation?.type === 'put' ? operation.value : replied
+  const written = operation === undefined ? null : valueAfter(operation, reply ?? null)
   const index = Math.max(ahead.lastApplied, entry?.index ?? 0)
   const value = index > ahead.lastApplied ? written : (get(ahead.store.values, key) ?? null)
   return { index, value, isPending: result === null && written === value }
@@ -232,7 +234,9 @@ function obstacleFor(world: World, { mode, server, asked }: Sent): Obstacle | nu
 
 function end(observer: Observer, command: Command): void {
   const overlapping = missedWrite(observer, command)
-  noteCommand(observer, 'ended', { ...recounted(observer.world, command), overlapping })
+  const lostWrite = lostWriteOf(observer, command)
+  rememberConfirmed(observer, command)
+  noteCommand(observer, 'ended', { ...recounted(observer.world, command), overlapping, lostWrite })
 }
 
 /** The first write that a read misses, of those that were committed after it was sent. */

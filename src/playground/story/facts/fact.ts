@@ -90,8 +90,8 @@ export type Detail =
 
 /** A fact that is a step of the story by itself. Where it lists `servers`, it has one, and a step may have more. */
 export type Incident =
-  /** Many things, only counted. */
-  | { readonly type: 'sum'; readonly counts: Counts }
+  /** Many things, only counted. The leaders that have stepped down among them are named. */
+  | { readonly type: 'sum'; readonly counts: Counts; readonly deposed?: readonly ServerId[] }
   | LinksChange
   | Crash
   /** Servers ask for votes, but reach too few voters to win. */
@@ -383,11 +383,15 @@ export interface Command {
   /** The leader's latest round of messages that a majority has confirmed while the read waited, and when. */
   readonly round: number | null
   readonly confirmedAt: number | null
+  /** The leader's commit index, if a follower has had to wait until it has applied that. */
+  readonly awaited: number | null
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
   /** The reply that ended the command. A client that retries may get several. */
   readonly answer: Answer | null
   /** A write that a read misses, and that was committed after the read was sent. */
   readonly overlapping: Operation | null
+  /** A write that a read misses although its client had the reply before, because the server's log lacks it. */
+  readonly lostWrite: Operation | null
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null
 }
@@ -407,9 +411,11 @@ export type ReadBasis = ReadMode | 'unconfirmed'
 
 /**
  * Why a command waits. With `ownTerm`, the leader has not committed an entry of its term yet (§8). With `noContact`, a
- * follower has forwarded a read to a leader that it can't reach.
+ * follower has forwarded a read to a leader that it can't reach. With `notApplied`, it has the leader's commit index, and
+ * has not applied that far.
  */
-export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
+export type Obstacle =
+  'notApplied' | 'noLeader' | 'noMajority' | 'down' | 'frozen' | 'ownTerm' | 'noContact'
 
 export type ElectionNews =
   /** `lastLeader` is the winner of the latest election. */

@@ -46,8 +46,11 @@ function joinsStreak(observer: Observer, sent: Sent): boolean {
 export function countWrite(observer: Observer, execution: DecisionOf<'applied'>): void {
   const { kind, index, client, serial, isRetry } = execution
   const { lastExecuted, isCounting } = observer.known
-  if (kind !== 'write' || index <= lastExecuted) return
+  if (kind !== 'write') return
+  const isCounted = isCounting && !isRetry && findCommand(observer, client, serial) === undefined
+  // Its key is not known, so it may have replaced any value.
+  if (isCounted && observer.known.written.length > 0) remember(observer, { written: [] })
+  if (index <= lastExecuted) return
   remember(observer, { lastExecuted: index })
-  if (isCounting && !isRetry && findCommand(observer, client, serial) === undefined)
-    noteCounts(observer, { writes: 1 })
+  if (isCounted) noteCounts(observer, { writes: 1 })
 }

@@ -26,7 +26,7 @@ import { countWrite } from './load'
 import { followMembers } from './members'
 import { noteAct, noteCounts, nothingKnown, remember, type Observer } from './observer'
 import { latestLeader } from './reach'
-import { followReads } from './reads'
+import { afterWaitingReads, followReads } from './reads'
 
 /** Takes in the world that a run begins with. */
 export function observeStart(observer: Observer): void {
@@ -119,6 +119,7 @@ export function observeJump(observer: Observer, skipped: number): void {
   // Meanwhile, a command, a change or a handover may have ended.
   remember(observer, {
     commands: [],
+    written: [],
     changes: [],
     successors: {},
     latest: {},
@@ -157,6 +158,7 @@ function afterStep(base: Observer, { server, inputs }: StepReport, applied: Appl
     followMembers(observer, decision)
     followRepairs(observer, decision)
   }
+  afterWaitingReads(observer)
   afterSending(observer)
   for (const { message } of lost) {
     afterLoss(observer, message)

@@ -38,6 +38,8 @@ export interface StepObserver extends Observer, Pick<Applied, 'decisions' | 'sen
 export interface Known {
   /** The commands that are followed one by one, and a few that have ended. */
   readonly commands: readonly Command[]
+  /** The last write of each of the latest keys. */
+  readonly written: readonly LastWrite[]
   readonly latest: Latest
   readonly streak: Streak
   /** The event of the user's last act that was no command. */
@@ -82,6 +84,13 @@ export interface Known {
   readonly settings: Settings
 }
 
+/** A committed write, the value that it has left, and the event at which its client got the reply. */
+export interface LastWrite extends Pick<Command, 'id' | 'operation'> {
+  readonly entry: Position
+  readonly value: string | null
+  readonly confirmedAt: number | null
+}
+
 interface AppendedChange extends MembersChange {
   readonly entry: Position
   readonly isCommitted: boolean
@@ -108,6 +117,7 @@ interface Streak {
 
 export const nothingKnown: Known = {
   commands: [],
+  written: [],
   latest: {},
   streak: { count: 0, from: 0, event: 0, at: 0, isPinned: false },
   lastAct: 0,

@@ -27,6 +27,22 @@ export function followReads(observer: StepObserver, decision: ServerDecision): v
   }
 }
 
+/** Notes the reads for which a follower has the leader's commit index, and that still wait after its step. */
+export function afterWaitingReads(observer: StepObserver): void {
+  const { world, known, raft } = observer
+  const waiting = world.servers[raft.id]?.server?.reads ?? []
+  if (waiting.length === 0) return
+  for (const read of known.commands) {
+    if (!isUnanswered(read) || read.asked !== raft.id || read.obstacle === 'notApplied') continue
+    const awaited = waiting.find(
+      ({ client, serial, readIndex }) =>
+        readIndex !== null && commandId(client, serial) === read.id,
+    )?.readIndex
+    if (awaited != null)
+      noteCommand(observer, 'noted', { ...read, obstacle: 'notApplied', awaited })
+  }
+}
+
 function afterForward(observer: StepObserver, read: Command, forwardedTo: ServerId): void {
   const { world, raft, decisions } = observer
   const forwards = decisions.filter(({ type }) => type === 'readForwarded')

@@ -9,6 +9,7 @@ import type {
   Counts,
   ElectionNews,
   Fact,
+  FactOf,
   Incident,
   Successors,
 } from '../facts/fact'
@@ -58,6 +59,8 @@ interface Election {
   readonly successors: Successors
   /** The leader that stepped down for the term. */
   readonly deposed: ServerId | null
+  /** The handover with which the episode begins, if that has no step of its own. */
+  readonly handOver?: Pick<FactOf<'handOver'>, 'event' | 'server' | 'to'> | undefined
   /** The first four answers that came after their term, at most two of each term. */
   readonly lateAnswers: readonly { readonly event: number; readonly term: number }[]
   /** Null while it goes on. It has `failed` if another has taken its place, and is `continued` if its term has a later step. */
@@ -118,7 +121,7 @@ export function lastTold(episodes: Episodes): Episode | undefined {
 export function tally(episodes: Episodes, fact: Fact, counts: Counts): Episodes {
   const last = episodes.findLast((each) => each.type !== 'election' || each.end !== null)
   return last?.type === 'sum'
-    ? grow(episodes, fact, last, { type: 'sum', counts: total([last.counts, counts]) })
+    ? grow(episodes, fact, last, { ...last, counts: total([last.counts, counts]) })
     : begin(episodes, fact, { type: 'sum', counts })
 }
 
@@ -209,6 +212,18 @@ function summed(episodes: Episodes, start: number, end: number): Episodes {
     act: null,
     trail: [],
     counts,
+    deposed: [...new Set(part.flatMap((each) => deposedIn(each, episodes)))],
   }
   return episodes.toSpliced(start, end - start, sum)
+}
+
+/** The leaders whose end an episode is the first to tell. */
+function deposedIn(episode: Episode, all: Episodes): readonly ServerId[] {
+  if (episode.type === 'sum') return episode.deposed ?? []
+  if (episode.type === 'stepDown') return [episode.server]
+  if (episode.type !== 'election' || episode.deposed === null) return []
+  const { term, deposed } = episode
+  const isSame = (each: Episode) =>
+    each.type === 'election' && each.term === term && each.deposed === deposed
+  return all.find(isSame) === episode ? [deposed] : []
 }

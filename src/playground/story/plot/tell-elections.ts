@@ -21,7 +21,7 @@ export function tellElection(episodes: Episodes, fact: Vote): Episodes {
   const open = openElection(episodes)
   switch (news.type) {
     case 'candidacy':
-      return tellCandidacy(withoutHandOver(episodes, news), fact, news)
+      return tellHandOver(episodes, fact, news) ?? tellCandidacy(episodes, fact, news)
     case 'ballot':
       return tellBallot(episodes, fact, news)
     case 'lateAnswer': {
@@ -52,12 +52,16 @@ function tellWin(before: Episodes, fact: Vote, win: Win): Episodes {
   return moveOn(episodes, fact, own, { ...unseen, term: win.term, openTerms, end: win })
 }
 
-/** A leader's end belongs to the election of the term that it has heard of. Null if that is not under way. */
+/**
+ * A leader's end belongs to the election of the term that it has heard of. Null if that is not under way, or if its
+ * loss has a step that can't grow.
+ */
 export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Episodes | null {
   const { server, term, because } = fact
   const open = openElection(episodes)
   if (open?.term !== term || open.deposed !== null || because !== 'higherTerm') return null
   if (!open.candidacies.some((each) => each.term === term && !each.isPreVote)) return null
+  if (failedVoteOf(open).length > 0 && !mayGrow(episodes, open, term, fact)) return null
   return moveOn(episodes, { ...fact, ledTerm: open.ledTerm }, open, { deposed: server })
 }
 
@@ -85,7 +89,9 @@ function moveOn(
     if (each.term > term && next.end === null) return each
     return { ...each, end: { type: each === own && each.term === term ? 'continued' : 'failed' } }
   })
-  return isGrowing ? grow(closed, fact, own, next) : begin(closed, fact, next)
+  return isGrowing
+    ? grow(closed, fact, own, next)
+    : begin(closed, fact, { ...next, handOver: undefined })
 }
 
 /**
@@ -120,11 +126,15 @@ function amend(episodes: Episodes, election: Election, change: Partial<Election>
   return episodes.map((each) => (each === election ? { ...election, ...change } : each))
 }
 
-/** A handover and its election are one step, unless something was told between them. */
-function withoutHandOver(episodes: Episodes, { server, askedBy }: Candidacy): Episodes {
-  const last = lastTold(episodes)
-  const isOwn = last?.type === 'handOver' && last.server === askedBy && last.to === server
-  return isOwn ? without(episodes, [last]) : episodes
+/** A handover and its election are one step, unless something was told between them. Then it returns null. */
+function tellHandOver(before: Episodes, fact: Vote, candidacy: Candidacy): Episodes | null {
+  const last = lastTold(before)
+  if (last?.type !== 'handOver') return null
+  const { event, server, to } = last
+  if (server !== candidacy.askedBy || to !== candidacy.server) return null
+  const episodes = tellCandidacy(without(before, [last]), fact, candidacy)
+  const election = electionOf(episodes, candidacy)
+  return election ? amend(episodes, election, { handOver: { event, server, to } }) : episodes
 }
 
 function tellCandidacy(episodes: Episodes, fact: Vote, candidacy: Candidacy): Episodes {

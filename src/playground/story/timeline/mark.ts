@@ -1,4 +1,5 @@
-import type { CommandId } from '../../../core/invariants/checker'
+import { listed } from '../../../core/explain/words'
+import type { CommandId, Invariant } from '../../../core/invariants/checker'
 import type { Role } from '../../../core/raft/index'
 import type { WorldRecord } from '../../../core/world/record'
 
@@ -79,8 +80,15 @@ export function markWords(mark: TimelineMark): string {
     case 'commit':
       return 'entries are committed'
     case 'violation':
-      return `${mark.invariant} is broken`
+      return brokenText([mark.invariant])
   }
+}
+
+/** `Log Matching is broken`. One name is quoted, because it would read as two. */
+export function brokenText(invariants: readonly string[]): string {
+  const twoNouns: Invariant = 'Terms and Votes'
+  const names = invariants.map((name) => (name === twoNouns ? `“${name}”` : name))
+  return `${listed(names)} ${names.length === 1 ? 'is' : 'are'} broken`
 }
 
 function roleWords({ server, role, was, term }: TimelineMark & { readonly type: 'role' }): string {
