@@ -5,8 +5,9 @@ import { definitionOf, withTexts, type Operation, type Reply } from '../../core/
 import { spellingOf } from '../../core/kv/spelling'
 import { majority } from '../../core/raft/index'
 import { isStale } from './facts/causes'
+import { forwardOf, hasEntry, isRead, isWrite } from './facts/command-kinds'
 import { detailsIn, serversOf } from './facts/details'
-import type { Command, Copies, Counted, Counts, ReadBasis } from './facts/fact'
+import type { Command, Copies, Counted, Counts, ReadBasis, Write } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, Words } from './story-step'
@@ -17,22 +18,27 @@ type Done = Extract<ClientResult, { readonly type: 'done' }>
 export function commandWords(episode: EpisodeOf<'command'>): StepWords {
   const { command, stage } = episode
   const kind = stage === 'sent' ? 'command' : 'outcome'
-  const { operation, committedAt, copies, result } = command
+  const { operation, result } = command
   if (result?.type === 'done' && operation.type === 'get')
     return { kind, ...readWords(command, result) }
+  if (isRead(command))
+    return { kind, ...(result === null ? openWords(episode) : endWords(command, result)) }
+  const { committedAt, copies } = command
   if (stage === 'repeated') return { kind, ...retryWords(command), whyEvent: episode.from }
   if (command.repeat === 'only' && stage !== 'ended') return { kind, ...retryWords(command) }
   if (stage === 'ended' && committedAt !== null && result !== null)
     return { kind, ...(result.type === 'done' ? endWords(command, result) : giveUpWords(command)) }
   if (committedAt !== null && copies !== null)
-    return { kind, ...commitWords(episode, copies), whyEvent: committedAt }
+    return { kind, ...commitWords(episode, command, copies), whyEvent: committedAt }
   return { kind, ...(result === null ? openWords(episode) : endWords(command, result)) }
 }
 
 /** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
-export function fullName({ operation, mode, ordinal }: Command): string {
-  if (mode === 'local') return `${describeOperation(operation)} (local)`
-  if (ordinal > 1) return `${describeOperation(operation)} (no. ${ordinal})`
+export function fullName(command: Command): string {
+  const { operation } = command
+  if (isRead(command) && command.mode === 'local') return `${describeOperation(operation)} (local)`
+  if (isRead(command) && command.ordinal > 1)
+    return `${describeOperation(operation)} (no. ${command.ordinal})`
   const isShort = ['put', 'get', 'delete'].includes(operation.type)
   return isShort ? describeOperation(operation) : inQuotes(operation)
 }
@@ -55,29 +61,36 @@ export function changesNothing({ type }: Operation, reply: Reply): boolean {
   return reply.type === 'mismatch' || reply.type === 'notANumber' || reply.type === 'tooLong'
 }
 
+/** A write whose entry is not committed yet. */
+function copiesWords(command: Write, copies: Copies): Words {
+  const { operation, server, asked, obstacle, isCommitWeak } = command
+  const [name, to] = [commandName(operation), server ?? asked]
+  const goes = `${fullName(command)} goes to ${to}`
+  // A log in memory is ahead of its disk, so the entry is not called stored.
+  const entry = command.isFromRetry ? `The retry’s entry for ${name}` : name
+  const logs = `${entry} is in the logs of ${reachText(copies)}`
+  const why = copies.isQuorum
+    ? `, but too few replies reach ${to}, so the client waits.`
+    : `. That is ${isCommitWeak ? 'too few' : noMajority(copies)}, so the client waits.`
+  const enough = isCommitWeak ? 'enough servers have it' : 'a majority has it on disk'
+  if (obstacle !== null) return { title: `${goes}, and waits`, sentence: `${logs}${why}` }
+  return { title: goes, sentence: `${logs}. It is committed once ${to} knows that ${enough}.` }
+}
+
 function openWords({ command, event }: EpisodeOf<'command'>): Words {
-  const { operation, server, asked, copies, obstacle, isCommitWeak, forwardedTo } = command
-  const [full, name] = [fullName(command), commandName(operation)]
-  const to = server ?? asked
+  if (isWrite(command) && command.copies?.inDoubt.length === 0)
+    return copiesWords(command, command.copies)
+  const { server, asked, obstacle } = command
+  const [full, to, forwardedTo] = [fullName(command), server ?? asked, forwardOf(command)]
+  const read = isRead(command) ? command : undefined
   const goes = `${full} goes to ${to}`
   const waits = (sentence: string) => ({ title: `${goes}, and waits`, sentence })
-  if (copies?.inDoubt.length === 0) {
-    // A log in memory is ahead of its disk, so the entry is not called stored.
-    const entry = command.isFromRetry ? `The retry’s entry for ${name}` : name
-    const logs = `${entry} is in the logs of ${reachText(copies)}`
-    const why = copies.isQuorum
-      ? `, but too few replies reach ${to}, so the client waits.`
-      : `. That is ${isCommitWeak ? 'too few' : noMajority(copies)}, so the client waits.`
-    const enough = isCommitWeak ? 'enough servers have it' : 'a majority has it on disk'
-    if (obstacle !== null) return waits(`${logs}${why}`)
-    return { title: goes, sentence: `${logs}. It is committed once ${to} knows that ${enough}.` }
-  }
   const sends = command.isResent ? `The client sends ${full} again,` : `A client sends ${full}`
   const route =
     forwardedTo === null ? `${sends} to ${to}` : `To answer ${full}, ${to} asks ${forwardedTo}`
   switch (obstacle) {
     case null:
-      if (asked === null && command.entry === null)
+      if (asked === null && !hasEntry(command))
         return {
           title: `${full} waits for a session`,
           sentence: `${full} waits. Its client first needs a session, which a leader opens.`,
@@ -92,16 +105,16 @@ function openWords({ command, event }: EpisodeOf<'command'>): Words {
         sentence: `A client sends ${full}. No server leads, so the client waits.`,
       }
     case 'noMajority': {
-      if (event === command.releasedAt)
+      if (event === read?.releasedAt)
         return waits(
           `${forwardedTo ?? to} has committed an entry of its term. It is now out of contact with a majority, so ${full} still waits.`,
         )
-      const need = command.mode === 'readIndex' ? ' This kind of read waits for one.' : ''
+      const need = read?.mode === 'readIndex' ? ' This kind of read waits for one.' : ''
       return waits(`${route}, which cannot exchange messages with a majority.${need}`)
     }
     case 'notApplied':
       return waits(
-        `${full} waits. ${forwardedTo ?? 'The leader'} has confirmed that index ${command.awaited} is committed, but ${to} has not applied it yet.`,
+        `${full} waits. ${forwardedTo ?? 'The leader'} has confirmed that index ${read?.awaited} is committed, but ${to} has not applied it yet.`,
       )
     case 'noContact':
       return waits(`${route}, but cannot exchange messages with it.`)
@@ -122,7 +135,7 @@ function openWords({ command, event }: EpisodeOf<'command'>): Words {
 }
 
 /** A second entry with the same command is executed, or is not. */
-function retryWords(command: Command): Words {
+function retryWords(command: Write): Words {
   const { operation, server, repeat, isResent, isReplyLost } = command
   const [full, name] = [fullName(command), commandName(operation)]
   const again = isReplyLost
@@ -141,8 +154,8 @@ function retryWords(command: Command): Words {
       }
 }
 
-function commitWords(episode: EpisodeOf<'command'>, copies: Copies): Words {
-  const { command, stage } = episode
+function commitWords(episode: EpisodeOf<'command'>, command: Write, copies: Copies): Words {
+  const { stage } = episode
   const { operation, server, result, reply, repeat, waiting } = command
   const [full, name] = [fullName(command), commandName(operation)]
   const isOutcome = stage !== 'sent'
@@ -176,7 +189,7 @@ export function gapText({ trail, event, command }: EpisodeOf<'command'>): string
 }
 
 /** Why the log has another order than the sending, as a sentence before a space. */
-export function overtakingText({ operation, overtaken }: Command): string {
+export function overtakingText({ operation, overtaken }: Write): string {
   if (overtaken === null || commandName(overtaken) === commandName(operation)) return ''
   return `${commandName(operation)} has overtaken ${commandName(overtaken)} on the way to the leader. `
 }
@@ -191,7 +204,7 @@ function giveUpWords(command: Command): Words {
 }
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */
-function commitText(command: Command, copies: Copies): string {
+function commitText(command: Write, copies: Copies): string {
   const { operation, server, tooFew, inherited } = command
   const name = commandName(operation)
   if (copies.inDoubt.length > 0)
@@ -233,22 +246,24 @@ const readReasons: Readonly<Record<ReadBasis, string>> = {
 }
 
 function readWords(command: Command, result: Done): Words {
-  const { operation, readBy, overlapping, latest } = command
+  const { operation, overlapping } = command
+  const read = isRead(command) ? command : undefined
   const server = command.answer?.server
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords(command, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
-  const which = command.ordinal > 1 ? `to ${fullName(command)} ` : ''
+  const which = (read?.ordinal ?? 1) > 1 ? `to ${fullName(command)} ` : ''
   const answer = which + (value === null ? `that ${key} is absent` : `with ${key}=${value}`)
-  const known = server && readBy[server]
+  const known = server && read?.readBy[server]
   const basis = mode === 'log' ? mode : (known?.basis ?? null)
   const index = known?.readIndex
   const wait =
     index == null ? '' : ` and ${server} has applied that leader’s commit index, ${index}`
   const reason = basis === null ? '' : `, ${readReasons[basis]}${wait}`
-  const title = `${fullName({ ...command, mode })} returns ${value ?? 'nothing'}`
-  if (latest !== null && isStale(command)) {
+  const title = `${fullName(read && mode !== 'log' ? { ...read, mode } : command)} returns ${value ?? 'nothing'}`
+  if (read?.latest != null && isStale(read)) {
+    const { latest } = read
     const truth =
       latest.value === null ? `The deletion of ${key}` : `${key}=${quoted(latest.value)}`
     const how = basis === 'local' ? ', from its own memory' : reason
@@ -266,7 +281,7 @@ function readWords(command: Command, result: Done): Words {
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
   const release =
-    command.releasedAt === null ? '' : ' The read had waited for a new leader’s first commit.'
+    read?.releasedAt == null ? '' : ' The read had waited for a new leader’s first commit.'
   return { title, sentence: `${server} has replied ${answer}${reason}.${overlap || release}` }
 }
 
@@ -274,11 +289,11 @@ function readWords(command: Command, result: Done): Words {
 function endWords(command: Command, outcome: ClientResult): Words {
   const { operation, answer } = command
   const { server, result } = answer ?? { server: command.server, result: outcome }
-  const full = fullName(command)
+  const [full, forwardedTo] = [fullName(command), forwardOf(command)]
   // The step is at the reply's arrival, when the server may have another role. So its reason is in the past tense.
   function refused(why: string): Words {
     const isRetry = outcome.type === 'unknown'
-    const isEarlierTry = command.refusedBy === server && command.forwardedTo !== null
+    const isEarlierTry = command.refusedBy === server && forwardedTo !== null
     const which = isRetry ? 'the retry of ' : isEarlierTry ? 'an earlier try of ' : ''
     const [who, what] = [server ?? 'The cluster', `${which}${full}`]
     const doubt = isRetry ? ' The client cannot know what came of an earlier try.' : ''
@@ -318,9 +333,9 @@ function endWords(command: Command, outcome: ClientResult): Words {
     case 'failed':
       if (result.because === 'transferring') return refused('it was handing over its leadership')
       return refused(
-        command.forwardedTo === null || command.refusedBy === server
+        forwardedTo === null || command.refusedBy === server
           ? 'it had lost its leadership'
-          : `it had forwarded the read to ${command.forwardedTo}, and got no confirmation`,
+          : `it had forwarded the read to ${forwardedTo}, and got no confirmation`,
       )
   }
 }

@@ -1,5 +1,7 @@
 import { changesNothing, leadingCounts } from './command-words'
 import { askersOf, handOverTo, isSplitVote } from './election-words'
+import { hasEntry } from './facts/command-kinds'
+import type { Command } from './facts/fact'
 import type { Episode, EpisodeOf } from './plot/episodes'
 import { failedVoteOf } from './plot/tell-elections'
 
@@ -17,6 +19,7 @@ export function stageOf(episode: Episode): string {
 export function extentOf(episode: Episode): string {
   if (episode.type === 'members') return String(episode.isSuperseded)
   if (episode.type !== 'command') return String(episode.event)
+  if (episode.command.kind === 'read') return String(episode.command.result !== null)
   const { operation, copies, result, reply, repeat, waiting } = episode.command
   if (reply !== null && changesNothing(operation, reply)) return String(repeat)
   const isPlainReply = operation.type === 'put' && result?.type === 'done'
@@ -40,7 +43,8 @@ function partsOf(episode: Episode): Stage {
 }
 
 function commandStage({ command, stage }: EpisodeOf<'command'>): Stage {
-  const { operation, committedAt, copies, result, reply, repeat, obstacle, server, asked } = command
+  if (command.kind === 'read') return command.result === null ? openStage(command) : ['ended']
+  const { operation, committedAt, copies, result, reply, repeat } = command
   if (result?.type === 'done' && operation.type === 'get') return ['ended']
   if (stage === 'repeated' || (repeat === 'only' && stage !== 'ended'))
     return ['retry', repeat === 'executed']
@@ -49,11 +53,15 @@ function commandStage({ command, stage }: EpisodeOf<'command'>): Stage {
     const isVain = reply !== null && (reply.type === 'expired' || changesNothing(operation, reply))
     return ['committed', isVain]
   }
-  if (result !== null) return ['ended']
+  return result === null ? openStage(command) : ['ended']
+}
+
+function openStage(command: Command): Stage {
+  const { obstacle, server, asked } = command
   const to = server ?? asked
-  const isInLog = copies?.inDoubt.length === 0
+  const isInLog = command.kind === 'write' && command.copies?.inDoubt.length === 0
   if (obstacle === null)
-    return !isInLog && asked === null && command.entry === null ? ['noSession'] : ['sent', to]
+    return !isInLog && asked === null && !hasEntry(command) ? ['noSession'] : ['sent', to]
   if (!isInLog && obstacle === 'noLeader') return [obstacle]
   return [!isInLog && (obstacle === 'down' || obstacle === 'frozen') ? obstacle : 'waits', to]
 }

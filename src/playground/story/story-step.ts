@@ -1,5 +1,5 @@
 import type { ServerId } from '../../core/raft/index'
-import type { Candidacy, Command } from './facts/fact'
+import type { Candidacy, Read } from './facts/fact'
 
 /** One step of a run, as a person would tell it. */
 export interface StoryStep {
@@ -61,7 +61,7 @@ export type Subject = { readonly from: number } & (
     }
   | {
       readonly type: 'read'
-      readonly command: Command
+      readonly command: Read
       readonly name: string
       readonly leader: ServerId | null
       /** The round of heartbeats that confirmed the leader. The picture shows it from the event `at` on. */

@@ -8,6 +8,7 @@ import type { Timeline } from './timeline/timeline-data'
 import { commandWords, sumWords } from './command-words'
 import { leadershipWords } from './election-words'
 import { entryWords } from './entry-words'
+import { commitOf } from './facts/command-kinds'
 import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
 import { withMistake } from './mistake-steps'
@@ -158,7 +159,7 @@ function healedStep(heal: StoryStep, end: StoryStep, words: StepWords): StorySte
 function stepsOf(episodes: Episodes): readonly StoryStep[] {
   return episodes.map((episode) => {
     const step = stepOf(episode, episodes)
-    const committedAt = episode.type === 'command' ? episode.command.committedAt : null
+    const committedAt = episode.type === 'command' ? commitOf(episode.command) : null
     if (committedAt === step.event || episodes.every(({ event }) => event !== committedAt))
       return step
     // Another step has the moment of the commit, so only the step's own sentence can tell of it.

@@ -5,7 +5,7 @@ import { commandName, commandWords, fullName, gapText, overtakingText } from './
 import { behindText, failedTermsText, isUp, oldLeaderText, refusalsText } from './election-words'
 import { changeName, jointBeginsText } from './entry-words'
 import { detailsIn, serversOf } from './facts/details'
-import type { Ballot, Command, CommandStage, Detail, Fact, FactOf } from './facts/fact'
+import type { Ballot, Command, CommandStage, Detail, Fact, FactOf, Read, Write } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { isRefusal } from './plot/tell-elections'
 import { doing } from './reach-words'
@@ -46,8 +46,8 @@ export function addElection(election: EpisodeOf<'election'>, add: Add, toldUpTo:
   const candidate = candidates.at(-1)
   // Answers in earlier terms may have come after this moment, so they are left out.
   const moment = candidate && { event: candidate.event, openTerms: candidate.openTerms }
-  const failed = failedTermsText({ ...election, ...moment, candidacies: [] }) ?? ''
-  const start = `${failed} ${cause} ${begins}${behindText(term, candidate?.openTerms)}`.trim()
+  const failed = failedTermsText({ ...election, ...moment, candidacies: [] })
+  const start = `${failed === null ? '' : `${failed} `}${cause} ${begins}${behindText(term, candidate?.openTerms)}`
 
   const requests = sent('requestsSent').filter(
     (each) => isBeforeFirstAnswer(each) && isUp(each.server, election),
@@ -176,8 +176,8 @@ export function addRequest({ trail, command }: EpisodeOf<'command'>, add: Add): 
   }
 }
 
-export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
-  const { trail, command } = episode
+export function addWrite(episode: EpisodeOf<'command'>, command: Write, add: Add): void {
+  const { trail } = episode
   const { operation, server, repeat, reply, result } = command
   const name = commandName(operation)
   const appended = lastAt(trail, 'appended')
@@ -235,12 +235,13 @@ export function addWrite(episode: EpisodeOf<'command'>, add: Add): void {
   add(episode, 'The followers learn of the commit', told)
 }
 
-function followersOf({ copies, server }: Command): readonly string[] {
-  return copies?.voters.filter((id) => id !== server) ?? []
+function followersOf(command: Command): readonly string[] {
+  const copies = command.kind === 'write' ? command.copies : null
+  return copies?.voters.filter((id) => id !== command.server) ?? []
 }
 
-export function addRead(episode: EpisodeOf<'command'>, add: Add): void {
-  const { trail, command } = episode
+export function addRead(episode: EpisodeOf<'command'>, command: Read, add: Add): void {
+  const { trail } = episode
   const read = fullName(command)
   if (command.mode === 'local' && command.result !== null && command.from === episode.event) {
     const { title, sentence } = commandWords(episode)

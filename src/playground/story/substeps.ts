@@ -1,7 +1,7 @@
 import { fullName } from './command-words'
 import { handOverWords, isYes } from './election-words'
-import type { Fact } from './facts/fact'
-import type { Episode } from './plot/episodes'
+import type { Fact, Read, Write } from './facts/fact'
+import type { Episode, EpisodeOf } from './plot/episodes'
 import { isAtLeader } from './plot/plot'
 import { failedVoteOf } from './plot/tell-elections'
 import type { Subject, Substep } from './story-step'
@@ -71,8 +71,8 @@ function collect(episode: Episode, toldUpTo = -1): readonly Substep[] {
   if (episode.type === 'members') words.addMembers(episode, add)
   if (episode.type === 'command') {
     words.addRequest(episode, add)
-    words.addWrite(episode, add)
-    words.addRead(episode, add)
+    if (episode.command.kind === 'write') words.addWrite(episode, episode.command, add)
+    else words.addRead(episode, episode.command, add)
   }
   return substeps
 }
@@ -80,8 +80,9 @@ function collect(episode: Episode, toldUpTo = -1): readonly Substep[] {
 /** Whether an election or a command goes its usual way, and has not ended. */
 export function isUnderWay(episode: Episode): boolean {
   if (episode.type === 'command') {
-    const { obstacle, committedAt, result, repeat } = episode.command
-    return [obstacle, committedAt, result, repeat].every((each) => each === null)
+    const { command } = episode
+    if (command.obstacle !== null || command.result !== null) return false
+    return command.kind === 'read' || (command.committedAt === null && command.repeat === null)
   }
   if (episode.type !== 'election') return false
   const { end, deposed, candidacies, shown } = episode
@@ -99,17 +100,7 @@ export function subjectOf(episode: Episode): Subject | undefined {
       return { type: 'election', term: episode.term, candidacies: episode.candidacies, from }
     case 'command': {
       const { command } = episode
-      const { entry, server: leader, mode, forwardedTo, asked, from: sent } = command
-      const { repeat, round, readBy, answer } = command
-      const isRetry = repeat === 'only' || (repeat === 'remembered' && episode.stage === 'repeated')
-      const retryAt = isRetry ? episode.event : undefined
-      if (entry !== null && leader !== null)
-        return { type: 'entry', leader, index: entry.index, from: sent, retryAt }
-      if (mode === null) return undefined
-      const isConfirmed = answer !== null && readBy[answer.server]?.basis === 'readIndex'
-      const confirmed = isConfirmed && round !== null ? { at: episode.event, round } : null
-      const read = { command, name: fullName(command), confirmed }
-      return { type: 'read', leader: forwardedTo ?? leader ?? asked, from: sent, ...read }
+      return command.kind === 'write' ? entryOf(episode, command) : readOf(episode, command)
     }
     case 'commitWaits':
       return { type: 'entry', leader: episode.server, index: episode.entry.index, from }
@@ -123,4 +114,19 @@ export function subjectOf(episode: Episode): Subject | undefined {
     default:
       return undefined
   }
+}
+
+function entryOf({ stage, event }: EpisodeOf<'command'>, write: Write): Subject | undefined {
+  const { entry, server: leader, from, repeat } = write
+  if (entry === null || leader === null) return undefined
+  const isRetry = repeat === 'only' || (repeat === 'remembered' && stage === 'repeated')
+  return { type: 'entry', leader, index: entry.index, from, retryAt: isRetry ? event : undefined }
+}
+
+function readOf({ event }: EpisodeOf<'command'>, command: Read): Subject {
+  const { server, forwardedTo, asked, from, round, readBy, answer } = command
+  const isConfirmed = answer !== null && readBy[answer.server]?.basis === 'readIndex'
+  const confirmed = isConfirmed && round !== null ? { at: event, round } : null
+  const leader = forwardedTo ?? server ?? asked
+  return { type: 'read', leader, from, command, name: fullName(command), confirmed }
 }

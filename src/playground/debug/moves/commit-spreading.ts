@@ -3,6 +3,7 @@ import { isServer } from '../../../core/server/links'
 import { nextEvent } from '../../../core/world/next-events'
 import { configurationIn } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { commitOf } from '../../story/facts/command-kinds'
 import type { Plot } from '../../story/plot/plot'
 import { growsUntilLearned } from '../../story/plot/tell-commands'
 import { subjectOf } from '../../story/substeps'
@@ -20,7 +21,7 @@ export function isCommitSpreading(world: World, { episodes, known }: Plot): bool
   if (leader?.role.type !== 'leader' || leader.commitIndex < lastIndex(leader.log)) return false
   const { progress } = leader.role
   const open = known.commands.filter(({ result, obstacle }) => result === null && obstacle === null)
-  if (open.some(({ committedAt, mode }) => committedAt === null || mode !== null)) return false
+  if (open.some((command) => commitOf(command) === null)) return false
   const hasUnawareFollower = Object.values(world.servers)
     .filter(({ id }) => (progress[id]?.matchIndex ?? 0) >= subject.index)
     .some(({ server }) => server !== null && server.raft.commitIndex < subject.index)

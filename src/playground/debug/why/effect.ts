@@ -41,7 +41,7 @@ function isAbout(fact: Fact, selection: Selection, { servers }: World): boolean 
     case 'entry': {
       const slot = servers[selection.server]
       if (fact.type !== 'command' || !['appended', 'committed'].includes(fact.stage)) return false
-      const { entry } = fact.command
+      const entry = fact.command.kind === 'write' ? fact.command.entry : null
       return (
         entry?.index === selection.index &&
         !!slot &&

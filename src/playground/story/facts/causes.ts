@@ -3,7 +3,18 @@ import { hasQuorum, votersOf, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, isCut, ruleOf } from '../../../core/server/links'
 import { configurationIn, currentLeaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Campaign, Command, Detail, ElectionNews, Fact, Happening, Resignation } from './fact'
+import { appendOf, commitOf, forwardOf, hasEntry, isRead, isWrite } from './command-kinds'
+import type {
+  Campaign,
+  Command,
+  Detail,
+  ElectionNews,
+  Fact,
+  Happening,
+  Read,
+  Resignation,
+  Write,
+} from './fact'
 
 /**
  * For each topic, the event of its latest fact. `status S1` is the crash, freeze or return of S1, and `link S1>S2` the
@@ -118,7 +129,8 @@ function directCauses(happening: Happening, past: Past): readonly Cause[] {
     case 'command': {
       const { stage, command } = happening
       // A retry's entry may be executed in the same event, but the commit does not depend on it.
-      if (command.committedAt === world.count) return causesOfCommit(command, past)
+      if (isWrite(command) && command.committedAt === world.count)
+        return causesOfCommit(command, past)
       if (stage === 'repeated') return [lastTryAt(command, command.server)]
       return causesOfStage(command, past)
     }
@@ -178,14 +190,14 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
 }
 
 /** What an entry has had to wait for: a new leader, or the return of a follower. Otherwise its append. */
-function causesOfCommit(command: Command, past: Past): readonly Cause[] {
+function causesOfCommit(command: Write, past: Past): readonly Cause[] {
   const repair = repairBeforeCommit(command, past)
   if (command.inherited !== null) return [`win ${command.server}`, repair]
   return repair === undefined ? causesOfStage(command, past) : [repair]
 }
 
 /** The restart, thaw or heal of the last follower to confirm an entry, unless that follower is known to have replied before. */
-function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
+function repairBeforeCommit(command: Write, { world, latest }: Past): Cause {
   const { server, lastToConfirm: id, isFromRetry, from } = command
   if (server === null || id === null || !isInContact(world, server, id)) return undefined
   const copyingFrom = Math.max(command.appendedAt ?? from, latest[`win ${server}`] ?? 0)
@@ -200,10 +212,11 @@ function repairBeforeCommit(command: Command, { world, latest }: Past): Cause {
 
 /** The event of the try that has led to a command's entry or answer. */
 function sentAt(command: Command): number {
-  const { entry, timeout, lostAt, isFromRetry, from } = command
+  const { timeout, lostAt, from } = command
+  const isFromRetry = isWrite(command) && command.isFromRetry
   const server = command.server ?? command.asked
   // A server that has only been slow answers a read's first try.
-  const isReadAgain = entry === null && (lostAt !== null || timeout?.server !== server)
+  const isReadAgain = !hasEntry(command) && (lostAt !== null || timeout?.server !== server)
   return timeout !== null && (isFromRetry || isReadAgain) ? lastTryAt(command, server) : from
 }
 
@@ -215,17 +228,19 @@ function lastTryAt({ retriedAt, from }: Command, server: ServerId | null): numbe
 function causesOfStage(command: Command, past: Past): readonly Cause[] {
   const hindrances = hindrancesOf(command, past)
   if (hindrances.length > 0) return hindrances
-  const { appendedAt, committedAt, confirmedAt, answer, readBy } = command
+  const later = isWrite(command) ? [command.appendedAt, command.committedAt] : stagesOf(command)
+  return [[sentAt(command), ...later].findLast((at) => at !== null && at < past.world.count)]
+}
+
+function stagesOf({ confirmedAt, answer, readBy }: Read): readonly (number | null)[] {
   const read = answer && readBy[answer.server]
-  const readAt = read?.basis === 'readIndex' ? [confirmedAt, read.event] : []
-  const stages = [sentAt(command), appendedAt, committedAt, ...readAt]
-  return [stages.findLast((at) => at !== null && at < past.world.count)]
+  return read?.basis === 'readIndex' ? [confirmedAt, read.event] : []
 }
 
 /** Why a command has missed its reply, has got a stale answer or a refusal, or waits. */
 function hindrancesOf(command: Command, past: Past): readonly Cause[] {
-  const { result, repeat, isResent, isReplyLost, lostAt } = command
-  if (repeat !== null && isReplyLost && lostAt !== null) return [lostAt]
+  const { result, isResent, isReplyLost, lostAt } = command
+  if (isWrite(command) && command.repeat !== null && isReplyLost && lostAt !== null) return [lostAt]
   const isUnanswered = result?.type === 'unknown' && !isResent
   const setback = isUnanswered ? causeOfMissedReply(command, past) : causeOfRefusal(command)
   if (setback !== undefined) return [setback]
@@ -236,7 +251,8 @@ function hindrancesOf(command: Command, past: Past): readonly Cause[] {
 /** Why a client has no reply when it tries again, or when it gives up after its only try. */
 function causeOfMissedReply(command: Command, past: Past): Cause {
   const { world, latest } = past
-  const { from, obstacle, appendedAt, committedAt, lostAt } = command
+  const { from, obstacle, lostAt } = command
+  const [appendedAt, committedAt] = [appendOf(command), commitOf(command)]
   // A later leader may have committed the entry, but only the server that was asked replies.
   const server = committedAt === null ? (command.server ?? command.asked) : command.asked
   const since = appendedAt ?? from
@@ -259,11 +275,13 @@ function causeOfRefusal({ answer, refusedBy }: Command): Cause {
 }
 
 function causesOfWait(command: Command, past: Past): readonly Cause[] {
-  const { obstacle, forwardedTo, asked } = command
+  const { obstacle, asked } = command
+  const forwardedTo = forwardOf(command)
   const server = command.server ?? asked
   if (obstacle === null || server === null) return []
   if (obstacle === 'ownTerm') return [`win ${forwardedTo ?? server}`]
   if (obstacle === 'noMajority') return faultsAround(past, forwardedTo ?? server)
+  if (obstacle === 'notApplied') return faultsOn(past.world, forwardedTo ?? server, server)
   return faultsOn(past.world, server, forwardedTo ?? server)
 }
 
@@ -271,12 +289,12 @@ function causesOfWait(command: Command, past: Past): readonly Cause[] {
 function faultsOfStaleRead(read: Command, { world, latest }: Past): readonly Cause[] {
   const { answer, from } = read
   const leader = currentLeaderOf(world)
-  if (answer === null || leader === null || !isStale(read)) return []
+  if (answer === null || leader === null || !isRead(read) || !isStale(read)) return []
   return faultsOn(world, leader, answer.server).filter((topic) => (latest[topic] ?? from) < from)
 }
 
 /** Whether a read's answer has missed a write that was committed before the read was sent. */
-export function isStale({ result, latest, answer, readBy }: Command): boolean {
+export function isStale({ result, latest, answer, readBy }: Read): boolean {
   if (result?.type !== 'done' || result.reply.type !== 'ok') return false
   if (latest === null || answer === null || latest.value === result.reply.value) return false
   return (readBy[answer.server]?.applied ?? Infinity) < latest.index
@@ -294,9 +312,10 @@ function causesOfDetail(
   if (command !== undefined) {
     if (arrivals.includes(detail.type)) return [lastTryAt(command, server)]
     if (detail.type === 'askedNext') return [command.timeout?.event ?? command.from]
-    if (detail.type === 'readConfirmed') return [sentAt(command), command.confirmedAt]
+    if (detail.type === 'readConfirmed' && isRead(command))
+      return [sentAt(command), command.confirmedAt]
     const setback = detail.type === 'resent' ? causeOfMissedReply(command, past) : undefined
-    return [setback ?? command.appendedAt ?? sentAt(command)]
+    return [setback ?? appendOf(command) ?? sentAt(command)]
   }
   if (detail.type === 'changeCopied') return ['members']
   if (detail.type === 'answerSent') return [`answer ${server}`]

@@ -2,7 +2,7 @@ import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { definitionOf, type Operation } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
-import { commitRules, readRules } from '../../../core/raft/index'
+import { commitRules, readRules, type ReadMode } from '../../../core/raft/index'
 import type {
   ClientOutcome,
   ClientRead,
@@ -15,21 +15,26 @@ import { commandId, operationOf } from '../../../core/server/sent-command'
 import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { findCommand, isInFlight, isOver, noteCommand, rememberCommand } from './commands'
+import { appendOf, hasEntry, isRead, isWrite } from './command-kinds'
+import { findCommand, isInFlight, isOver, newWrite, noteCommand, rememberCommand } from './commands'
 import { recounted } from './copies'
 import { noteDetail } from './details'
-import type { Command, Counts, Obstacle } from './fact'
+import type { Command, Counts, Obstacle, Read, Write } from './fact'
 import { joinsLoad } from './load'
 import { lostWriteOf, rememberConfirmed, valueAfter } from './lost-writes'
 import { note, noteCounts, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
+import { newRead } from './reads'
 
 /** The most commands that are followed at a time. Older ones are only counted when they end. */
 const maxOpenCommands = 16
 /** A copy of a command may be committed after its client has got the reply. */
 const maxEndedCommands = 4
 
-type Sent = Pick<Command, 'id' | 'operation' | 'mode' | 'server' | 'asked'>
+interface Sent extends Pick<Command, 'id' | 'operation' | 'server' | 'asked'> {
+  /** How a get is to be answered; null for other commands. */
+  readonly mode: ReadMode | null
+}
 
 /** The commands that a client sends in a step, sends again, and ends. */
 export function afterClientStep(
@@ -71,17 +76,17 @@ function afterAttempt(observer: Observer, message: Message): void {
   if (command === undefined || command.from === event) return
   const pending = clients[from]?.pending.find((each) => each.serial === serial)
   const isResent = (pending?.attempts ?? 0) > 1
-  const since = Math.max(command.appendedAt ?? 0, command.lostAt ?? 0)
+  const since = Math.max(appendOf(command) ?? 0, command.lostAt ?? 0)
   const isTimeout = pending?.isInDoubt === true && (command.timeout?.event ?? 0) <= since
   const timeout = isTimeout ? { event, server: command.asked } : command.timeout
   const isNews = isTimeout || !command.isResent
   const retriedAt = { ...command.retriedAt, [asked]: event }
   const tried = isResent ? { ...command, isResent, timeout, retriedAt } : command
   if (isResent) noteDetail(observer, command.id, asked, { type: isNews ? 'resent' : 'askedNext' })
-  const isFirst = command.asked === null && command.entry === null
+  const isFirst = command.asked === null && !hasEntry(command)
   if ((command.server === null || isFirst) && asked !== command.asked) {
     const next = { ...tried, asked }
-    const obstacle = obstacleFor(observer.world, next)
+    const obstacle = obstacleFor(observer.world, { ...next, mode: isRead(next) ? next.mode : null })
     // Without a leader, it is no news which server the client tries.
     if (obstacle !== 'noLeader') return noteCommand(observer, 'asked', { ...next, obstacle })
   }
@@ -120,7 +125,7 @@ export function afterClientLoss(observer: Observer, message: Message): void {
   const command = findCommand(observer, client, message.serial)
   if (command?.result !== null || (outcome === null && isInFlight(observer, command))) return
   // If the client already retries a command that has an entry, a lost request or redirect only delays that.
-  if (outcome !== 'done' && (command.timeout?.event ?? 0) > (command.appendedAt ?? Infinity)) return
+  if (outcome !== 'done' && (command.timeout?.event ?? 0) > (appendOf(command) ?? Infinity)) return
   const isRefusal = outcome === 'failed' && command.refusedBy === message.from
   rememberCommand(observer, {
     ...command,
@@ -135,17 +140,8 @@ function send(observer: Observer, sent: Sent): void {
   // Only the first retry at a server is news, while the command waits there.
   if (first?.result === null && first.isResent && first.asked === sent.asked) return
   if (first === undefined && joinsLoad(observer, sent)) return
-  const { world, known } = observer
-  const command: Command = {
-    ...unsent,
-    ...sent,
-    from: world.count,
-    ordinal: first?.ordinal ?? ordinalOf(sent, known.commands),
-    obstacle: obstacleFor(world, sent),
-    entry: first?.committedAt === null ? first.entry : null,
-    isResent: first !== undefined && (sent.mode === null || first.result === null),
-    latest: sent.mode === null ? null : latestValue(observer, sent.operation.key),
-  }
+  const { known } = observer
+  const command = commandOf(observer, sent, first)
   const others = known.commands.filter((each) => each !== first)
   const open = others.filter((each) => !isOver(each))
   const ended = others.filter(isOver).slice(-maxEndedCommands)
@@ -156,50 +152,46 @@ function send(observer: Observer, sent: Sent): void {
   note(observer, { type: 'command', stage: 'sent', command }, true)
 }
 
+/** A command as it is sent. `first` is the same command, if it was sent before. */
+function commandOf(observer: Observer, sent: Sent, first: Command | undefined): Command {
+  const { world, known } = observer
+  const { mode, ...request } = sent
+  const isResent = first !== undefined && (mode === null || first.result === null)
+  const obstacle = obstacleFor(world, sent)
+  const exchange = { ...unanswered, ...request, from: world.count, obstacle, isResent }
+  if (mode === null || mode === 'log') {
+    const entry = first?.kind === 'write' && first.committedAt === null ? first.entry : null
+    return { ...exchange, ...newWrite, entry }
+  }
+  const ordinal = first?.kind === 'read' ? first.ordinal : ordinalOf(sent, known.commands)
+  const latest = latestValue(observer, sent.operation.key)
+  return { ...exchange, ...newRead, mode, ordinal, latest }
+}
+
 /** Numbers the ReadIndex and lease reads of a key. The count starts again at 1 once all of them have ended. */
 function ordinalOf(sent: Sent, commands: readonly Command[]): number {
   const isAlike = ({ mode, operation }: Sent) =>
     (mode === 'readIndex' || mode === 'lease') && operation.key === sent.operation.key
-  const alike = commands.filter(isAlike)
+  const alike = commands.filter(isRead).filter(isAlike)
   const since = alike.find((each) => !isOver(each))?.from
   if (!isAlike(sent) || since === undefined) return 1
   return Math.max(...alike.filter(({ from }) => from >= since).map(({ ordinal }) => ordinal)) + 1
 }
 
-const unsent = {
-  copies: null,
-  tooFew: null,
-  appendedAt: null,
-  committedAt: null,
-  reply: null,
-  repeat: null,
-  lastToConfirm: null,
+const unanswered = {
   isReplyLost: false,
   lostAt: null,
   timeout: null,
   retriedAt: {},
-  isReplaced: false,
-  isFromRetry: false,
-  isCommitWeak: false,
-  inherited: null,
-  waiting: null,
-  overtaken: null,
-  forwardedTo: null,
-  forwardId: null,
   refusedBy: null,
-  releasedAt: null,
-  round: null,
-  confirmedAt: null,
-  awaited: null,
-  readBy: {},
-  lostWrite: null,
   answer: null,
-  overlapping: null,
   result: null,
+  overlapping: null,
+  lostWrite: null,
 } as const
 
 /** A key's committed value: that of the server that has applied the most, or of a later write whose leader has crashed. */
-function latestValue({ world, known }: Observer, key: string): Command['latest'] {
+function latestValue({ world, known }: Observer, key: string): Read['latest'] {
   const running = Object.values(world.servers).flatMap(({ server }) => server ?? [])
   const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
   if (ahead === undefined) return null
@@ -211,8 +203,9 @@ function latestValue({ world, known }: Observer, key: string): Command['latest']
 }
 
 /** The commands that have written a key, in the order of the log. */
-function executedWrites(commands: readonly Command[], key: string): readonly Command[] {
+function executedWrites(commands: readonly Command[], key: string): readonly Write[] {
   return commands
+    .filter(isWrite)
     .filter(({ operation }) => operation.key === key && !definitionOf(operation).isRead)
     .filter(({ reply, repeat }) => reply?.type === 'ok' && repeat !== 'only')
     .toSorted((a, b) => (a.entry?.index ?? 0) - (b.entry?.index ?? 0))
@@ -236,15 +229,17 @@ function end(observer: Observer, command: Command): void {
   const overlapping = missedWrite(observer, command)
   const lostWrite = lostWriteOf(observer, command)
   rememberConfirmed(observer, command)
-  noteCommand(observer, 'ended', { ...recounted(observer.world, command), overlapping, lostWrite })
+  const ended = isWrite(command) ? recounted(observer.world, command) : command
+  noteCommand(observer, 'ended', { ...ended, overlapping, lostWrite })
 }
 
 /** The first write that a read misses, of those that were committed after it was sent. */
 function missedWrite({ known }: Observer, read: Command): Operation | null {
-  const { operation, from, result, answer, readBy } = read
+  const { operation, from, result, answer } = read
   if (operation.type !== 'get' || result?.type !== 'done' || result.reply.type !== 'ok') return null
   const { value } = result.reply
-  const seen = read.entry?.index ?? (answer && readBy[answer.server]?.applied) ?? 0
+  const seen =
+    (isWrite(read) ? read.entry?.index : answer && read.readBy[answer.server]?.applied) ?? 0
   const missed = executedWrites(known.commands, operation.key)
     .filter(({ committedAt, entry }) => (committedAt ?? 0) > from && (entry?.index ?? 0) > seen)
     .find((each) => changesValue(each.operation, value))

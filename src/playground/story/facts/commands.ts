@@ -12,11 +12,31 @@ import {
   recounted,
   tooFewCopiesOf,
 } from './copies'
+import { forwardOf, isRead, isWrite } from './command-kinds'
 import { noteDetail } from './details'
-import type { Command, CommandStage } from './fact'
+import type { Command, CommandStage, Write } from './fact'
 import { rememberWrite } from './lost-writes'
 import { note, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
+
+/** A write that no leader has appended yet. */
+export const newWrite = {
+  kind: 'write',
+  entry: null,
+  copies: null,
+  tooFew: null,
+  appendedAt: null,
+  committedAt: null,
+  lastToConfirm: null,
+  reply: null,
+  repeat: null,
+  isReplaced: false,
+  isFromRetry: false,
+  isCommitWeak: false,
+  inherited: null,
+  overtaken: null,
+  waiting: null,
+} as const satisfies Partial<Write>
 
 /** Follows the commands through one decision of a server. */
 export function followCommands(observer: StepObserver, decision: ServerDecision): void {
@@ -42,12 +62,12 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
       return
     case 'clientRefused': {
       const command = findCommand(observer, decision.client, decision.serial)
-      if (decision.because === 'lostLeadership' && command?.forwardedTo === null)
+      if (decision.because === 'lostLeadership' && command && forwardOf(command) === null)
         rememberCommand(observer, { ...command, refusedBy: raft.id })
       return
     }
     case 'truncated':
-      for (const command of known.commands)
+      for (const command of known.commands.filter(isWrite))
         if (command.entry?.term === decision.oldTerm && command.entry.index >= decision.fromIndex)
           rememberCommand(observer, { ...command, isReplaced: true })
       return
@@ -57,16 +77,18 @@ export function followCommands(observer: StepObserver, decision: ServerDecision)
 
 /** The commands whose entries a server has between two indexes. */
 function storedIn({ known, raft }: StepObserver, first: number, last = Infinity) {
-  return known.commands.filter(
-    ({ entry }) =>
-      entry !== null &&
-      first <= entry.index &&
-      entry.index <= last &&
-      termAt(raft.log, entry.index) === entry.term,
-  )
+  return known.commands
+    .filter(isWrite)
+    .filter(
+      ({ entry }) =>
+        entry !== null &&
+        first <= entry.index &&
+        entry.index <= last &&
+        termAt(raft.log, entry.index) === entry.term,
+    )
 }
 
-function afterCopy(observer: StepObserver, stage: CommandStage, command: Command): void {
+function afterCopy(observer: StepObserver, stage: CommandStage, command: Write): void {
   if (command.committedAt !== null || command.entry === null) return
   const copies = copiesOf(observer.world, observer.raft, command.entry)
   noteCommand(observer, stage, { ...command, copies })
@@ -78,8 +100,10 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   // The entry may have been replaced later in the same step.
   if (termAt(raft.log, entry.index) !== entry.term || known.commands.every(isOver)) return
   const id = commandAt(raft.log, entry.index)?.id
-  const command = known.commands.find((each) => each.id === id)
-  if (command === undefined) return
+  const sent = known.commands.find((each) => each.id === id)
+  if (sent === undefined) return
+  // A read goes through the log if the option has changed since it was sent.
+  const command = isWrite(sent) ? sent : { ...sent, ...newWrite }
   // A retry adds a copy of the entry, which matters only when it is executed.
   if (command.committedAt !== null || command.entry?.term === entry.term) {
     const type = command.committedAt === null ? 'appendedWhileWaiting' : 'appendedAgain'
@@ -89,7 +113,7 @@ function afterProposal(observer: StepObserver, decision: DecisionOf<'proposed'>)
   const copies = copiesOf(world, raft, entry)
   const overtaken = known.commands
     .filter(({ from, asked, isResent }) => from < command.from && asked === raft.id && !isResent)
-    .filter(({ mode }) => mode === null || mode === 'log')
+    .filter(isWrite)
     .find((each) => each.entry === null && !command.isResent && isInFlight(observer, each))
   noteCommand(observer, 'appended', {
     ...command,
@@ -119,7 +143,7 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
   const { world, known, raft, decisions } = observer
   const { client, serial, index, kind, isRetry, reply } = execution
   const open = findCommand(observer, client, serial)
-  if (open?.entry == null) return
+  if (open?.kind !== 'write' || open.entry === null) return
   if (open.committedAt !== null) {
     const isNews = kind === 'write' && index > open.entry.index && open.repeat === null
     const repeat = isRetry ? 'remembered' : 'executed'
@@ -133,7 +157,9 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
   if (!isRetry) rememberWrite(observer, open, entry, reply)
   const committed = [open, ...storedIn(observer, 1, raft.commitIndex)]
-  const waiting = known.commands.find((each) => !committed.includes(each) && isStuckInLog(each))
+  const waiting = known.commands
+    .filter(isWrite)
+    .find((each) => !committed.includes(each) && isStuckInLog(each))
   noteCommand(observer, 'committed', {
     ...open,
     server: raft.id,
@@ -150,18 +176,19 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
   })
 }
 
-function howInherited({ rules, log, commitIndex, currentTerm }: RaftNode): Command['inherited'] {
+function howInherited({ rules, log, commitIndex, currentTerm }: RaftNode): Write['inherited'] {
   if (rules.commitOnlyOwnTerm) return 'withLater'
   return (termAt(log, commitIndex) ?? currentTerm) < currentTerm ? 'byCounting' : null
 }
 
-export function isStuckInLog({ entry, obstacle, result, isReplaced }: Command): boolean {
+export function isStuckInLog({ entry, obstacle, result, isReplaced }: Write): boolean {
   return entry !== null && obstacle !== null && result === null && !isReplaced
 }
 
 /** Whether a command has ended, and has no entry that may still be committed. */
-export function isOver({ result, entry, committedAt }: Command): boolean {
-  return result !== null && (entry === null || committedAt !== null)
+export function isOver(command: Command): boolean {
+  if (command.result === null) return false
+  return isRead(command) || command.entry === null || command.committedAt !== null
 }
 
 export function findCommand({ known }: Observer, client: string, serial: number) {

@@ -14,7 +14,7 @@ import {
 import { diskOf, isDiskDamaged } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Command, Copies, Reach } from './fact'
+import type { Copies, Reach, Write } from './fact'
 import { isQuorumWeak, votersWhere } from './reach'
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
@@ -47,7 +47,7 @@ export function copiesAmong(
 }
 
 /** A committed command with the copies that it has now, among the members that committed it. */
-export function recounted(world: World, command: Command): Command {
+export function recounted(world: World, command: Write): Write {
   const { entry, copies, committedAt } = command
   if (entry === null || copies === null || committedAt === null) return command
   return { ...command, copies: copiesAmong(world, copies.configuration, entry) }

@@ -13,6 +13,7 @@ import type { ServerDecision } from '../../../core/server/step'
 import { pendingTries } from '../../../core/world/pending-reads'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { isRead, isWrite } from './command-kinds'
 import { holds } from './copies'
 import type { Detail, Fact, FactOf } from './fact'
 import { note, remember, type Observer, type StepObserver } from './observer'
@@ -75,9 +76,9 @@ export function followRepairs(observer: StepObserver, decision: ServerDecision):
 /** A follower has refused a message for lack of this index. Unless a catch-up tells that, the command there does. */
 function afterGap(observer: StepObserver, leader: ServerId, index: number): void {
   const { known, raft } = observer
-  const missed = known.commands.find(
-    ({ entry }) => entry?.index === index && entry.term === raft.currentTerm,
-  )
+  const missed = known.commands
+    .filter(isWrite)
+    .find(({ entry }) => entry?.index === index && entry.term === raft.currentTerm)
   if (missed?.result === null && known.behind[raft.id] == null)
     noteDetail(observer, missed.id, raft.id, { type: 'copyMissed', leader })
 }
@@ -165,7 +166,8 @@ function afterRedirect(observer: Observer, message: MessageOf<'ClientResponse'>)
   const { from, to, serial, outcome } = message
   if (outcome.type !== 'redirect') return
   const command = observer.known.commands.find(({ id }) => id === commandId(to, serial))
-  if (command?.result !== null || command.repeat !== null || command.server === from) return
+  if (command?.result !== null || command.server === from) return
+  if (isWrite(command) && command.repeat !== null) return
   // A client that waits for a leader is refused all the time.
   if (outcome.leaderId === null && command.obstacle !== null) return
   const namesLeader = outcome.leaderId !== null && outcome.leaderId === leaderOf(observer.world)
@@ -180,13 +182,18 @@ function afterAnswer(
 ): void {
   const { from, to, term, matchIndex, round } = answer
   for (const command of observer.known.commands) {
-    const { id, entry, committedAt, obstacle, result } = command
-    if (committedAt !== null || obstacle !== null || result !== null) continue
+    const { id, obstacle, result } = command
+    if (obstacle !== null || result !== null) continue
+    if (isRead(command)) {
+      if (pendingTries(observer.world, to, command).some((read) => read.round === round))
+        noteDetail(observer, id, from, { type: 'roundAnswered', leader: to })
+      continue
+    }
+    const { entry, committedAt } = command
+    if (committedAt !== null) continue
     const role = observer.world.servers[to]?.server?.raft.role
     const confirmed = role?.type === 'leader' ? (role.progress[from]?.matchIndex ?? 0) : 0
     if (entry?.term === term && confirmed < entry.index && entry.index <= matchIndex)
       noteDetail(observer, id, from, { type: 'copyStored' })
-    if (pendingTries(observer.world, to, command).some((read) => read.round === round))
-      noteDetail(observer, id, from, { type: 'roundAnswered', leader: to })
   }
 }

@@ -314,30 +314,49 @@ export type CommandStage =
   | 'ended'
 
 /** How far a client's command has come. */
-export interface Command {
+export type Command = Write | Read
+
+/** What the client does and gets, with either kind of command. */
+interface Exchange {
   /** The client and the serial number. */
   readonly id: string
   /** The event at which it was sent. */
   readonly from: number
   readonly operation: Operation
-  /** The number of a read among equal ones that overlap, from 1. */
-  readonly ordinal: number
-  /** The event of the leader's first commit, if a read has had to wait for that (§8). */
-  readonly releasedAt: number | null
-  /** The id under which a follower last forwarded a read. The leader still has it if that follower crashes. */
-  readonly forwardId: number | null
-  /** How a get is to be answered; null for other commands. */
-  readonly mode: ReadMode | null
   /** The server that handles it, or the only one that the client asks; null while there is none. */
   readonly server: ServerId | null
   /** The server that the client asks; null while it opens its session. It need not be the leader. */
   readonly asked: ServerId | null
+  readonly obstacle: Obstacle | null
+  /** Whether the client has sent it more than once, and whether a reply was lost before that. */
+  readonly isResent: boolean
+  readonly isReplyLost: boolean
+  /** The event at which its request or a reply was lost, so that the client has to try again. */
+  readonly lostAt: number | null
+  /** When the client sent it again, and which server had not answered. Only the first such try after each entry or `lostAt` counts. */
+  readonly timeout: { readonly event: number; readonly server: ServerId | null } | null
+  /** The latest retry at each server. */
+  readonly retriedAt: Readonly<Partial<Record<ServerId, number>>>
+  /** The leader that has refused the read because it stepped down, unless that reply is lost. It may have forwarded a retry since. */
+  readonly refusedBy: ServerId | null
+  /** The reply that ended the command. A client that retries may get several. */
+  readonly answer: Answer | null
+  /** What the client was told, or why it gave up. */
+  readonly result: ClientResult | null
+  /** A write that a read misses, and that was committed after the read was sent. */
+  readonly overlapping: Operation | null
+  /** A write that a read misses although its client had the reply before, because the server's log lacks it. */
+  readonly lostWrite: Operation | null
+}
+
+/** A command that becomes an entry. A get that goes through the log is one too. */
+export interface Write extends Exchange {
+  readonly kind: 'write'
   readonly entry: Position | null
   /** The voters whose logs hold the entry. */
   readonly copies: Copies | null
   /** The confirmed copies on disks at the moment of the commit, if they were no majority. */
   readonly tooFew: Reach | null
-  readonly obstacle: Obstacle | null
   /** The events at which a leader appended the entry, and committed it. */
   readonly appendedAt: number | null
   readonly committedAt: number | null
@@ -350,15 +369,6 @@ export interface Command {
    * the `only` one that was followed if the first is from before this command was sent.
    */
   readonly repeat: 'remembered' | 'executed' | 'only' | null
-  /** Whether the client has sent it more than once, and whether a reply was lost before that. */
-  readonly isResent: boolean
-  readonly isReplyLost: boolean
-  /** The event at which its request or a reply was lost, so that the client has to try again. */
-  readonly lostAt: number | null
-  /** When the client sent it again, and which server had not answered. Only the first such try after each entry or `lostAt` counts. */
-  readonly timeout: { readonly event: number; readonly server: ServerId | null } | null
-  /** The latest retry at each server. */
-  readonly retriedAt: Readonly<Partial<Record<ServerId, number>>>
   readonly isReplaced: boolean
   /** Whether the entry is from a retry, after an earlier leader's entry or a fault. */
   readonly isFromRetry: boolean
@@ -370,7 +380,15 @@ export interface Command {
   readonly overtaken: Operation | null
   /** Another write that waited at the commit. */
   readonly waiting: Operation | null
-  /** For a read when it was sent: the last entry applied, its key's value, and whether the write of that awaited its reply. */
+}
+
+/** A get that a server answers from its store, without an entry. */
+export interface Read extends Exchange {
+  readonly kind: 'read'
+  readonly mode: Exclude<ReadMode, 'log'>
+  /** The number of a read among equal ones that overlap, from 1. */
+  readonly ordinal: number
+  /** When it was sent: the last entry applied, its key's value, and whether the write of that awaited its reply. */
   readonly latest: {
     readonly index: number
     readonly value: string | null
@@ -378,22 +396,16 @@ export interface Command {
   } | null
   /** The leader that a follower has asked to confirm the read. */
   readonly forwardedTo: ServerId | null
-  /** The leader that has refused the read because it stepped down, unless that reply is lost. It may have forwarded a retry since. */
-  readonly refusedBy: ServerId | null
+  /** The id under which a follower last forwarded a read. The leader still has it if that follower crashes. */
+  readonly forwardId: number | null
+  /** The event of the leader's first commit, if a read has had to wait for that (§8). */
+  readonly releasedAt: number | null
   /** The leader's latest round of messages that a majority has confirmed while the read waited, and when. */
   readonly round: number | null
   readonly confirmedAt: number | null
   /** The leader's commit index, if a follower has had to wait until it has applied that. */
   readonly awaited: number | null
   readonly readBy: Readonly<Partial<Record<ServerId, ReadAnswer>>>
-  /** The reply that ended the command. A client that retries may get several. */
-  readonly answer: Answer | null
-  /** A write that a read misses, and that was committed after the read was sent. */
-  readonly overlapping: Operation | null
-  /** A write that a read misses although its client had the reply before, because the server's log lacks it. */
-  readonly lostWrite: Operation | null
-  /** What the client was told, or why it gave up. */
-  readonly result: ClientResult | null
 }
 
 interface ReadAnswer {

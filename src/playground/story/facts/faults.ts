@@ -14,6 +14,7 @@ import { isLinked, partitionOf } from '../../../core/world/partition'
 import { configurationIn, serversOf } from '../../../core/world/queries'
 import type { CrashRecord, DiskRecord } from '../../../core/world/record'
 import { sufferedFault } from '../../../core/world/suffered-fault'
+import { isWrite } from './command-kinds'
 import { isStuckInLog } from './commands'
 import { afterCandidateEnds } from './elections'
 import { rememberBehind, rememberOldTerm } from './entries'
@@ -88,7 +89,9 @@ export function afterReturn(observer: Observer, servers: readonly ServerId[]): v
   const { world, known } = observer
   const rules = electionRules(world.rules)
   remember(observer, { stuck: known.stuck.filter((id) => !reachOf(world, id, rules).isQuorum) })
-  const ofLatestLeader = known.commands.filter(({ entry }) => entry?.term === known.ledTerm)
+  const ofLatestLeader = known.commands
+    .filter(isWrite)
+    .filter(({ entry }) => entry?.term === known.ledTerm)
   const entries = ofLatestLeader.filter(isStuckInLog).flatMap(({ entry }) => entry ?? [])
   // A write may have overtaken another on the way to the leader.
   const waiting = entries.toSorted((a, b) => a.index - b.index).at(-1)

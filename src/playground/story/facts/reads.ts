@@ -4,18 +4,33 @@ import type { DecisionOf } from '../../../core/explain/phrase'
 import { commandId } from '../../../core/server/sent-command'
 import type { ServerDecision } from '../../../core/server/step'
 import { pendingTries } from '../../../core/world/pending-reads'
+import { isRead } from './command-kinds'
 import { findCommand, noteCommand, rememberCommand } from './commands'
 import { noteDetail } from './details'
-import type { Command, ReadBasis } from './fact'
+import type { Read, ReadBasis } from './fact'
 import type { StepObserver } from './observer'
 import { reachOf } from './reach'
+
+/** A read that no server has taken yet. */
+export const newRead = {
+  kind: 'read',
+  ordinal: 1,
+  latest: null,
+  forwardedTo: null,
+  forwardId: null,
+  releasedAt: null,
+  round: null,
+  confirmedAt: null,
+  awaited: null,
+  readBy: {},
+} as const satisfies Partial<Read>
 
 /** Follows the reads that have no entry. The servers' queues show which of them is forwarded or noted. */
 export function followReads(observer: StepObserver, decision: ServerDecision): void {
   const { world, known, raft } = observer
   if (decision.type === 'readAnswered') return afterAnswer(observer, decision)
   for (const read of known.commands) {
-    if (!isUnanswered(read)) continue
+    if (!isRead(read) || !isUnanswered(read)) continue
     if (decision.type === 'readForwarded') afterForward(observer, read, decision.to)
     if (decision.type === 'readNoted') afterNoting(observer, read, decision.round)
     if ((read.forwardedTo ?? read.asked) !== raft.id) continue
@@ -32,7 +47,7 @@ export function afterWaitingReads(observer: StepObserver): void {
   const { world, known, raft } = observer
   const waiting = world.servers[raft.id]?.server?.reads ?? []
   if (waiting.length === 0) return
-  for (const read of known.commands) {
+  for (const read of known.commands.filter(isRead)) {
     if (!isUnanswered(read) || read.asked !== raft.id || read.obstacle === 'notApplied') continue
     const awaited = waiting.find(
       ({ client, serial, readIndex }) =>
@@ -43,7 +58,7 @@ export function afterWaitingReads(observer: StepObserver): void {
   }
 }
 
-function afterForward(observer: StepObserver, read: Command, forwardedTo: ServerId): void {
+function afterForward(observer: StepObserver, read: Read, forwardedTo: ServerId): void {
   const { world, raft, decisions } = observer
   const forwards = decisions.filter(({ type }) => type === 'readForwarded')
   const newest = world.servers[raft.id]?.server?.reads.slice(-forwards.length) ?? []
@@ -59,7 +74,7 @@ function afterForward(observer: StepObserver, read: Command, forwardedTo: Server
 }
 
 /** Called with `round` when a read reaches the leader, and without it after a commit that may release a held read. */
-function afterNoting(observer: StepObserver, read: Command, round?: number): void {
+function afterNoting(observer: StepObserver, read: Read, round?: number): void {
   const { world, raft } = observer
   const { id, rules } = raft
   const pending = pendingTries(world, id, read).at(-1)
@@ -76,15 +91,17 @@ function afterNoting(observer: StepObserver, read: Command, round?: number): voi
 }
 
 /** Whether a read may need a round of messages, and the server that is asked has not answered it. */
-function isUnanswered({ mode, result, asked, readBy }: Command): boolean {
+function isUnanswered({ mode, result, asked, readBy }: Read): boolean {
   const isOpen = result === null && asked !== null && !(asked in readBy)
   return isOpen && (mode === 'readIndex' || mode === 'lease')
 }
 
 function afterAnswer(observer: StepObserver, answer: DecisionOf<'readAnswered'>): void {
   const { world, raft } = observer
-  const command = findCommand(observer, answer.client, answer.serial)
-  if (command?.result !== null) return
+  const sent = findCommand(observer, answer.client, answer.serial)
+  if (sent?.result !== null || answer.mode === 'log') return
+  // A get has no entry if the option has changed since it was sent.
+  const command: Read = isRead(sent) ? sent : { ...sent, ...newRead, mode: answer.mode }
   const basis = basisOfRead(observer, answer.mode)
   // If a server answers twice in different ways, either reply may be the one that arrives.
   const isSame = (command.readBy[raft.id] ?? { basis }).basis === basis

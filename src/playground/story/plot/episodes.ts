@@ -1,6 +1,7 @@
 import { definitionOf } from '../../../core/kv/operation'
 import type { ServerId } from '../../../core/raft/index'
 import { countOf } from '../facts/clients'
+import { commitOf } from '../facts/command-kinds'
 import type {
   Candidacy,
   Command,
@@ -135,7 +136,7 @@ export function total(all: readonly Counts[]): Counts {
 
 /** Whether a step tells of its command's commit. A retry or an end may follow at the same event. */
 export function tellsCommit({ stage, command, from }: EpisodeOf<'command'>): boolean {
-  return stage !== 'repeated' && stage !== 'ended' && (command.committedAt ?? -1) >= from
+  return stage !== 'repeated' && stage !== 'ended' && (commitOf(command) ?? -1) >= from
 }
 
 /** What an episode adds to a sum that replaces it. */
@@ -144,9 +145,10 @@ export function countsOf(episode: Episode): Counts {
     case 'sum':
       return episode.counts
     case 'command': {
-      const { operation, result, repeat } = episode.command
-      const isWrite = repeat !== 'only' && !definitionOf(operation).isRead
-      if (tellsCommit(episode) && isWrite) return { writes: 1 }
+      const { command } = episode
+      const { operation, result } = command
+      const isNew = command.kind === 'write' && command.repeat !== 'only'
+      if (tellsCommit(episode) && isNew && !definitionOf(operation).isRead) return { writes: 1 }
       return result === null ? {} : countOf(operation, result)
     }
     case 'election': {

@@ -1,3 +1,4 @@
+import { isRead, isWrite } from '../facts/command-kinds'
 import type { FactOf } from '../facts/fact'
 import { begin, grow, isSameAct, tellsCommit, type EpisodeOf, type Episodes } from './episodes'
 
@@ -60,7 +61,10 @@ function effectOf(episodes: Episodes, own: readonly Told[], fact: FactOf<'comman
  * together with what it breaks. So is that of an inherited entry, whose reason no substep tells.
  */
 export function growsUntilLearned(told: Told): boolean {
-  return tellsCommit(told) && told.command.tooFew === null && told.command.inherited === null
+  const { command } = told
+  return (
+    tellsCommit(told) && isWrite(command) && command.tooFew === null && command.inherited === null
+  )
 }
 
 /** Whether a retry has reached the leader after the commit. */
@@ -74,6 +78,7 @@ function effectOfEnd(
   isOpen: boolean,
   isLast: boolean,
 ): Effect {
+  if (isRead(command)) return isOpen ? 'grows' : 'begins'
   const { operation, result, committedAt, isReplaced, tooFew } = command
   const isDone = result?.type === 'done'
   // The replacement has told how the command ended.
@@ -97,6 +102,7 @@ function isLatest(episodes: Episodes, told: Told): boolean {
 
 /** Whether a fact only adds to the wait that a step tells of: the leader appends the entry, or a follower copies or confirms it. */
 function isSameWait({ command: before }: Told, { stage, command }: FactOf<'command'>): boolean {
+  if (isRead(before) || isRead(command)) return false
   const isSameEntry = before.entry === null || before.entry === command.entry
   return (
     before.obstacle === command.obstacle &&

@@ -17,9 +17,10 @@ export function pageCommandReader(cluster: Debugger) {
   return async (world: World): Promise<readonly CommandState[]> => {
     const { known } = plotAt(shownBranch(cluster.state()).timeline.plot, world.count)
     const recent = await read(cluster.state().shown, world, searched)
+    const reads = known.commands.filter((each) => each.kind === 'read')
     const states = commandsThatMatter(recent, world).map((command) => ({
       ...stateOf(command, world),
-      ordinal: known.commands.find(({ id }) => id === command.id)?.ordinal ?? 1,
+      ordinal: reads.find(({ id }) => id === command.id)?.ordinal ?? 1,
     }))
     return limitPerServer(states)
   }
