@@ -31,7 +31,7 @@ export interface Violation {
   /** The name for people, if that of the invariant would claim more than was observed. */
   readonly shownAs?: string
   /** The command that `detail` is about. */
-  readonly command?: CommandId
+  readonly command?: NamedCommand
 }
 
 /** One command of one client. Its retries have the same id. */
@@ -40,8 +40,24 @@ export interface CommandId {
   readonly serial: number
 }
 
+/** A command, with the words of a violation's `detail` before and after its name. So others can give it a better name. */
+export interface NamedCommand extends CommandId {
+  readonly before: string
+  readonly after: string
+}
+
+/** The parts of a violation that is about a command. */
+export function aboutCommand(
+  before: string,
+  { client, serial }: CommandId,
+  after: string,
+): Pick<Violation, 'detail' | 'command'> {
+  const command = { client, serial, before, after }
+  return { detail: `${before}${commandText(command)}${after}`, command }
+}
+
 /** How a violation's `detail` names a command: `C1’s command 4`. */
-export function commandText({ client, serial }: CommandId): string {
+function commandText({ client, serial }: CommandId): string {
   return `${client.split('.')[0]}’s command ${serial}`
 }
 

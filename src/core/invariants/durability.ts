@@ -13,7 +13,7 @@ import type { Server } from '../server/server'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
 import {
-  commandText,
+  aboutCommand,
   messagesOf,
   runningServers,
   serverChecker,
@@ -47,14 +47,16 @@ export function durability(first: World): Checker {
     // A server that has led until this step can still answer in it.
     if (mayAnswer(server) || before?.raft.role.type === 'leader')
       remember(owed, server, folded.applied)
-    const findViolation = (what: string, copy: Copy): Violation | null => {
+    const findViolation = (copy: Copy, command?: CommandId): Violation | null => {
       const disks = disksWith(folded.applied.world, copy)
       if (isOnQuorum(before, server, disks)) return null
-      return violation(`${id} ${what} ${copy.index}, which ${named(disks)} on disk.`)
+      const entry = `entry ${copy.index}, which ${named(disks)} on disk.`
+      if (command === undefined) return violation(`${id} committed ${entry}`)
+      return { invariant: 'Durability', ...aboutCommand(`${id} answered `, command, `, ${entry}`) }
     }
     const commit = folded.applied.decisions.findLast((decision) => decision.type === 'committed')
     const broken =
-      (commit && findViolation('committed entry', copyAt(server.raft.log, commit.toIndex))) ??
+      (commit && findViolation(copyAt(server.raft.log, commit.toIndex))) ??
       checkAnswers(folded.applied, owed, findViolation)
     if (!mayAnswer(server)) owed.clear()
     return broken
@@ -72,7 +74,7 @@ function checkDeclared(first: World, server: Server): Violation | null {
   )
 }
 
-type FindViolation = (what: string, copy: Copy) => Violation | null
+type FindViolation = (copy: Copy, command: CommandId) => Violation | null
 
 function checkAnswers(
   applied: Applied,
@@ -84,8 +86,8 @@ function checkAnswers(
     const copy = owed.get(key)?.shift()
     if (owed.get(key)?.length === 0) owed.delete(key)
     if (copy === undefined) continue
-    const broken = findViolation(`answered ${commandText(command)}, entry`, copy)
-    if (broken !== null) return { ...broken, command }
+    const broken = findViolation(copy, command)
+    if (broken !== null) return broken
   }
   return null
 }

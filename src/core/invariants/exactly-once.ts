@@ -3,7 +3,7 @@ import type { ClientId } from '../server/messages'
 import type { ServerDecision } from '../server/step'
 import type { Settled } from '../world/apply'
 import {
-  commandText,
+  aboutCommand,
   createMemory,
   type Checker,
   type CommandId,
@@ -90,7 +90,7 @@ export function exactlyOnce(): Checker {
 }
 
 function violation(command: CommandId, what: string): Violation {
-  return { invariant: 'Exactly Once', detail: `${commandText(command)} ${what}.`, command }
+  return { invariant: 'Exactly Once', ...aboutCommand('', command, ` ${what}.`) }
 }
 
 /** How many clients, and commands of each client, are remembered. */

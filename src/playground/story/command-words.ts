@@ -378,7 +378,7 @@ function countsWords(counts: Counts): StepWords {
   const { skipped = 0, writes = 0 } = counts
   const parts = Object.entries(countedWords).flatMap(([what, [name, how]]) => {
     const n = counts[what as Counted] ?? 0
-    return n === 0 ? [] : [`${count(n, name)} ${how}`.trim()]
+    return n === 0 ? [] : [`${count(n, name)}${how === '' ? '' : ` ${how}`}`]
   })
   const gap = `${count(skipped, 'event')} came too fast for the page to tell.`
   const kind = 'load'

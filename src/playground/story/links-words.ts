@@ -29,7 +29,9 @@ export function linksWords(episode: Links): StepWords {
     return { kind, title: `${title}: ${sidesText(sides)}`, sentence }
   }
   const links = pairs(keys)
-  const subject = links.includes(',') ? `The links ${links} are` : `The link ${links} is`
+  // Both directions between two peers are one link.
+  const isOne = new Set(keys.map((key) => key.split('>').toSorted().join())).size === 1
+  const subject = isOne ? `The link ${links} is` : `The links ${links} are`
   const title = `${subject} ${change === 'heal' ? 'repaired' : 'cut'}`
   return { kind, title, sentence: `${title}.${leaderText(episode)}` }
 }

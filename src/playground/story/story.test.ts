@@ -557,7 +557,12 @@ describe('the story of', () => {
     const { timeline } = await branchOfScenario(`${led}\ncrash S3`)
     const event = storyOf(timeline)[0]?.event ?? 0
     const detail = 'C1’s command 4 was executed at index 6 and at index 7.'
-    const command = { client: clientId('C1.3xzz4x'), serial: 4 }
+    const command = {
+      client: clientId('C1.3xzz4x'),
+      serial: 4,
+      before: '',
+      after: ' was executed at index 6 and at index 7.',
+    }
     const names = ['Exactly Once', 'Durability', 'Log Matching'] as const
     const violations = names.map(
       (invariant) => ({ type: 'violation', event, invariant, detail, command }) as const,

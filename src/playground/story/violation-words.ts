@@ -1,4 +1,3 @@
-import { commandText } from '../../core/invariants/checker'
 import type { Episode } from './plot/episodes'
 import { brokenText, type Violation } from './timeline/mark'
 import { commandName } from './command-words'
@@ -30,8 +29,6 @@ function reasonOf(
   const told = episodes.find((each) => each.type === 'command' && each.command.id === id)
   if (told?.type !== 'command') return detail
   const name = commandName(told.command.operation)
-  return detail?.replace(
-    commandText(command),
-    (_, at: number) => `${at === 0 ? 'The' : 'the'} command ${name}`,
-  )
+  const { before, after } = command
+  return `${before}${before === '' ? 'The' : 'the'} command ${name}${after}`
 }

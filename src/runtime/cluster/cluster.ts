@@ -1,4 +1,4 @@
-import type { CommandId } from '../../core/invariants/checker'
+import type { NamedCommand } from '../../core/invariants/checker'
 import type { DiskDump } from '../adapters/disk/disk-dump'
 import type { ClientResult } from '../../core/client/client'
 import type { ServerId } from '../../core/raft/index'
@@ -66,7 +66,7 @@ export interface Audit {
     readonly invariant: string
     readonly shownAs?: string
     readonly detail: string
-    readonly command?: CommandId
+    readonly command?: NamedCommand
     readonly event: number
   }[]
   readonly keptRecords: number

@@ -1,5 +1,5 @@
 import { listed } from '../../../core/explain/words'
-import type { CommandId, Invariant } from '../../../core/invariants/checker'
+import type { NamedCommand, Invariant } from '../../../core/invariants/checker'
 import type { Role } from '../../../core/raft/index'
 import type { WorldRecord } from '../../../core/world/record'
 
@@ -45,7 +45,7 @@ export interface Violation {
   /** One sentence about what was observed. */
   readonly detail?: string | undefined
   /** The command that `detail` is about. */
-  readonly command?: CommandId | undefined
+  readonly command?: NamedCommand | undefined
 }
 
 /** The mistake that the violation or the wrong answer at `symptomAt` depends on. */
