@@ -85,7 +85,7 @@ export interface Known {
 }
 
 /** A committed write, the value that it has left, and the event at which its client got the reply. */
-export interface LastWrite extends Pick<Command, 'id' | 'operation'> {
+interface LastWrite extends Pick<Command, 'id' | 'operation'> {
   readonly entry: Position
   readonly value: string | null
   readonly confirmedAt: number | null
