@@ -47,6 +47,7 @@ async function reportOf({ errors, attachments }: TestInfo) {
       return file === '' ? '' : readFileSync(file, 'utf8').split('\n')[Number(line) - 1]?.trim()
     }),
     story: attached('what-happened.txt'),
+    picture: () => attached('history.svg'),
     moment: run.moment,
     down: servers.filter(({ server }) => server === null).map(({ id }) => id),
   }
@@ -186,5 +187,41 @@ test.describe('while time runs', () => {
         () => true,
       )
     expect([await fails(), await fails()]).toEqual([true, false])
+  })
+
+  test('the story tells what the page saw, as text', async ({ backend, page, expectReport }) => {
+    expectReport(({ story, messages, picture }) => {
+      expect(story.match(/(?<=^> )page .*/gm)).toEqual([
+        'page 1, request 1  PUT /api/v1/kv/x is sent with If-None-Match *: a\\u0000\\u001b\\u000ab',
+        'page 1, request 1  PUT /api/v1/kv/x is held before it reaches the cluster',
+        'page 1, request 1  PUT /api/v1/kv/x is given up by the page',
+        'page 1, request 1  PUT /api/v1/kv/x is released',
+        'page 1, request 1  PUT /api/v1/kv/x ends with 201, which the page never sees',
+        'page 1, request 2  DELETE /api/v1/kv/y is sent',
+        expect.stringMatching(/request 2 .* is answered with 404: .*There is no key/),
+        'page 1, request 3  PUT /api/v1/kv/x is sent: \\u0007',
+        'page 1, request 3  PUT /api/v1/kv/x is answered with 204',
+      ])
+      expect(story).toMatch(/spec\.ts:\d+ +holdNextRequest: release\n/)
+      for (const text of [story, picture(), ...messages])
+        expect(text).not.toMatch(/(?!\n)\p{Cc}(?!\[)/u)
+    })
+    await backend.route(page, '**/api/v1/**')
+    const held = await backend.holdNextRequest()
+    const keys = 'https://store.test/api/v1/kv/'
+    const controller = await page.evaluateHandle((address) => {
+      const made = new AbortController()
+      const init = { method: 'PUT', body: 'a\0\u001B\nb', headers: { 'If-None-Match': '*' } }
+      fetch(address, { ...init, signal: made.signal }).catch(() => {})
+      return made
+    }, `${keys}x`)
+    await held.untilHeld()
+    await Promise.all([page.waitForEvent('requestfailed'), controller.evaluate((it) => it.abort())])
+    await held.release()
+    await page.evaluate(async (address) => {
+      await fetch(`${address}y`, { method: 'DELETE' })
+      await fetch(`${address}x`, { method: 'PUT', body: '\u0007' })
+    }, keys)
+    await expect(backend).toHold('\0', '\0', { timeout: 0 })
   })
 })

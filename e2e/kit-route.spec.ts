@@ -94,3 +94,88 @@ test('an address without a path in the interface fails the test', async ({ clust
   expect(await send(app, '/store/x')).toBe('failed')
   await expectFinalFailure(cluster, 'https://app.test/store/x has no /api/v1/')
 })
+
+test.describe('with the cluster in a context of its own', () => {
+  test.beforeEach(async ({ context, page }) => {
+    await context.route('https://app.test/', (route) => route.fulfill({ contentType: 'text/html' }))
+    await page.goto('https://app.test/')
+  })
+
+  test('requests and replies wait until they are released', async ({ backend, page }) => {
+    await page.clock.install({ time: 0 })
+    await page.clock.pauseAt(3_600_000)
+    await backend.route(page, `${api}**`)
+    const x = `${api}kv/x`
+
+    await test.step('a held request lands after a later one', async () => {
+      await expect(backend.holdNextRequest({ url: 'x' } as object)).rejects.toThrow('option url')
+      const held = await backend.holdNextRequest({ method: 'PUT' })
+      expect(await send(page, x)).toMatch(/^404/)
+      const first = send(page, x, put('1'))
+      await held.untilHeld()
+      expect(await send(page, x, put('2'))).toBe('201 "2"')
+      await held.release()
+      expect(await backend.get('x')).toBe('1')
+      expect(await first).toBe('204 "1"')
+      await held.release()
+    })
+
+    await test.step('a held reply has taken effect, and comes at the end of its block', async () => {
+      let first: Promise<string>
+      {
+        await using held = await backend.holdNextReply()
+        first = send(page, x, put('3'))
+        await held.untilHeld()
+        expect(await send(page, x)).toBe('200 "3" 3')
+        expect(await Promise.race([first, Promise.resolve('waits')])).toBe('waits')
+      }
+      expect(await first).toBe('204 "3"')
+    })
+
+    await test.step('one request can be held in both directions', async () => {
+      const [request, reply] = [await backend.holdNextRequest(), await backend.holdNextReply()]
+      const read = send(page, x)
+      await request.release()
+      await backend.put('x', '4')
+      await reply.release()
+      expect(await read).toBe('200 "3" 3')
+    })
+
+    for (const leave of ['reload', 'close'] as const)
+      await test.step(`a held request outlives its page’s ${leave}`, async () => {
+        const held = await backend.holdNextRequest()
+        send(page, x, put(leave)).catch(() => {})
+        await held.untilHeld()
+        await page[leave]()
+        await held.release()
+        expect(await backend.get('x')).toBe(leave)
+      })
+  })
+
+  test('a handler answers all pages of a context', async ({ backend, context, page }) => {
+    await backend.route(context, '**/likes*', async (request) => {
+      if (request.method() === 'PATCH') await backend.cas('likes', 'none', '0')
+      if (request.method() !== 'POST') return undefined as never
+      return Response.json(await backend.append('likes', request.postData() ?? ''), { status: 201 })
+    })
+    const post = (body: string) => ({ method: 'POST', body })
+    const other = await context.newPage()
+    await other.goto('https://app.test/')
+    expect(await send(page, '/likes?_=1', post('a'))).toBe('201  "a"')
+    await backend.loseNextReply({ method: 'POST' })
+    expect(await send(other, '/likes', post('b'))).toBe('failed')
+    expect(await send(other, 'https://store.test/likes', post('c'))).toBe('201  "abc"')
+    expect(await send(page, '/likes', { method: 'PATCH' })).toMatch(/^500 .*is not confirmed/)
+    expect(await send(page, '/likes')).toMatch(/^500/)
+    await expectFinalFailure(backend, /handler of GET \S+likes failed: It must return a Response/)
+  })
+})
+
+test('a routed context still lets the cluster load', async ({ cluster, context, app }) => {
+  await cluster.route(context, '**', () => new Response('mine'))
+  await cluster.reload()
+  expect(await send(app, '/any')).toBe('200  mine')
+  await (await cluster.holdNextReply()).undo()
+  expect(await send(app, '/any')).toBe('200  mine')
+  await expectFinalFailure(cluster, 'holdNextReply met no request')
+})

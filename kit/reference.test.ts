@@ -24,6 +24,7 @@ const kitParts = [
   ['Load options', 'kit/playwright/load.ts', 'interface LoadOptions {'],
   ['A load', 'kit/playwright/load.ts', 'class Load {'],
   ['A fault', 'kit/playwright/faults.ts', 'interface Fault '],
+  ['A hold', 'kit/playwright/hold.ts', 'interface Hold '],
   ['`expect(cluster)`', 'kit/playwright/matchers.ts', 'const matchers = {'],
 ] as const
 

@@ -158,7 +158,11 @@ function withUndoStep(watched: Watched, fault: Fault, { title, callers }: Named)
     await step(watched, { ...how, title: `undo: ${title}` }, () => fault.undo())
   }
   const undo = (): Promise<void> => end({ type: 'call', callers: callersOf(undo) })
-  return { ...fault, undo, [Symbol.asyncDispose]: () => end({ type: 'disposal', callers }) }
+  return {
+    ...asSteps(watched, fault, `${title}: `),
+    undo,
+    [Symbol.asyncDispose]: () => end({ type: 'disposal', callers }),
+  }
 }
 
 function step<Answer>(watched: Watched, named: Named, act: () => Promise<Answer>): Promise<Answer> {

@@ -3,6 +3,8 @@ import { dirname, resolve } from 'node:path'
 
 import {
   test as base,
+  type Browser,
+  type BrowserContext,
   type Fixtures,
   type Page,
   type PlaywrightTestArgs,
@@ -28,8 +30,9 @@ export { expect } from './matchers'
 export { NotCommitted } from './in-page'
 export type { Cluster, Ends, Messages, MessageType } from './cluster'
 export type { Fault, Faults } from './faults'
+export type { Hold } from './hold'
 export type { Load, LoadOptions } from './load'
-export type { Routes } from './routes'
+export type { RouteHandler, Routes } from './routes'
 export type { LeaderWanted, Servers, Who } from './servers'
 export type { ChaosResult } from '../../src/playground/chaos/report'
 export type { ChaosOptions } from '../../src/playground/chaos/settings'
@@ -65,10 +68,12 @@ export interface ClusterFixtures {
   readonly raft: ClusterOptions
   /** A cluster in the test's `page`. No other test sees it. */
   readonly cluster: Cluster
+  /** A cluster in a browser context of its own. `page`, its clock and the snapshot of a failure stay yours. */
+  readonly backend: Cluster
   /** Opens a further cluster in a tab of its own. With the `name` of one whose page was closed, such as `main`, that one goes on. */
   readonly another: (options?: Another) => Promise<Cluster>
-  /** Opens clusters, and checks them at the end of the test. */
-  readonly openCluster: (page: Page, options: Another) => Promise<Cluster>
+  /** Opens clusters, and checks them at the end of the test. If the page is null, the cluster gets a context of its own. */
+  readonly openCluster: (page: Page | null, options: Another) => Promise<Cluster>
 }
 
 export interface SiteFixture {
@@ -98,18 +103,20 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
       { scope: 'worker' },
     ],
 
-    openCluster: async ({ raft, raftSite, context }, provide, testInfo) => {
+    openCluster: async ({ raft, raftSite, browser, context }, provide, testInfo) => {
       // Depending on it keeps the pages open until they are checked.
       void context
       if (raft.patient === true) testInfo.setTimeout(Math.max(testInfo.timeout, 300_000))
       const timeoutMs = raft.patient === true ? 60_000 : 10_000
       const opened: Watched[] = []
-      await provide(async function open(page, wanted) {
+      const ownContexts: BrowserContext[] = []
+      await provide(async function open(given, wanted) {
         // The stack of a fixture has no line of the test.
         const callers = [...callersOf(open), testInfo]
         try {
           checkName('value of keepRun', raft.keepRun ?? 'never', ['on-failure', 'always', 'never'])
           checkOptions<Another & ClusterOptions>(wanted, optionNames)
+          const page = given ?? (await pageInOwnContext(browser, ownContexts))
           const fresh = new Watched(page, raftSite, timeoutMs)
           const cluster = clusterIn(await watch(opened, wanted.name ?? 'main', fresh))
           await begin(partsOf(cluster).plain, raftSite, wanted, dirname(testInfo.file))
@@ -118,11 +125,20 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
           throw withCallers(error as Error, callers)
         }
       })
-      await finish(opened, raft.keepRun ?? 'on-failure', testInfo)
+      try {
+        await finish(opened, raft.keepRun ?? 'on-failure', testInfo)
+      } finally {
+        for (const watched of opened) watched.isFinished = true
+        for (const own of ownContexts) await closeWithoutSnapshot(own)
+      }
     },
 
     cluster: async ({ page, raft, openCluster }, provide) => {
       await provide(await openCluster(page, raft))
+    },
+
+    backend: async ({ raft, openCluster }, provide) => {
+      await provide(await openCluster(null, raft))
     },
 
     another: async ({ context, openCluster }, provide) => {
@@ -147,6 +163,19 @@ const optionNames = [
   'keepRun',
   'name',
 ] as const
+
+/** A new context takes the options of `test.use`, but those that would stop a cluster are meant for the tester's page. */
+async function pageInOwnContext(browser: Browser, contexts: BrowserContext[]): Promise<Page> {
+  const context = await browser.newContext({ offline: false, javaScriptEnabled: true })
+  contexts.push(context)
+  return context.newPage()
+}
+
+/** After a failure, Playwright takes its snapshot from the first context that closes with a page. */
+async function closeWithoutSnapshot(context: BrowserContext): Promise<void> {
+  for (const page of context.pages()) await page.close()
+  await context.close()
+}
 
 /** A page that opens the databases of an earlier one continues its history. */
 async function watch(opened: Watched[], name: string, fresh: Watched): Promise<Watched> {

@@ -3,6 +3,7 @@ import { basename, dirname, relative } from 'node:path'
 
 import type { TestInfo } from '@playwright/test'
 
+import { escapeControls } from '../../src/core/lib/printable'
 import { encodeRunFile } from '../../src/runtime/recording/run-file'
 import {
   defaultView,
@@ -66,7 +67,11 @@ export async function keepRun(
   const { run } = finish(verifyRun({ ...branch.recording, ...view, moment, hash: NaN }))
   const broken = branch.findings.find(({ event }) => event === moment)
   const causes = broken === undefined ? '' : await tellCauses(run, timeline, broken)
-  await attach('what-happened.txt', 'text/plain', causes + tell(story, lines, moment))
+  await attach(
+    'what-happened.txt',
+    'text/plain',
+    escapeControls(causes, '\n') + tell(story, lines, moment),
+  )
   const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
   annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
   const picture = historyPicture(ledger.sessions, branch)
@@ -86,13 +91,13 @@ function shellWord(path: string): string {
 /** The test's steps in one run, each with its place in the source. One that leads to further events is half an event later. */
 function linesOf(steps: readonly TestStep[], run: string): readonly TestStepLine[] {
   let event = 0
-  return steps.flatMap(({ title, callers: [at], before, after }) => {
+  return steps.flatMap(({ title, source = 'test', callers: [at], before, after }) => {
     if (before?.run !== run) return []
-    const source = at === undefined ? 'routed page' : `${basename(at.file)}:${at.line}`
+    const place = at === undefined ? source : `${basename(at.file)}:${at.line}`
     const own = before.event + (after?.event === before.event ? 0 : 0.5)
     // A fork goes back to earlier events, but the steps keep their order.
     event = Math.max(event, own)
-    return { event, text: `${source}  ${title}` }
+    return { event, text: `${place}  ${title}` }
   })
 }
 
@@ -108,7 +113,7 @@ function tell(story: readonly StoryStep[], steps: readonly TestStepLine[], momen
   ]
   return lines
     .toSorted((a, b) => a.event - b.event)
-    .map(({ text }) => `${text}\n`)
+    .map(({ text }) => `${escapeControls(text, '')}\n`)
     .join('')
 }
 

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 import { expect as base, type ExpectMatcherState, type MatcherReturnType } from '@playwright/test'
 
+import { escapeControls } from '../../src/core/lib/printable'
 import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 import type { Invariant } from '../../src/core/invariants/checker'
 import { scenarioNames } from '../../src/core/invariants/scenario-names'
@@ -65,7 +66,8 @@ const matchers = {
           ),
       key,
     )
-    return { ...result, message: () => `${result.message()}\n  ${key} is: ${held.join(', ')}` }
+    const found = escapeControls(`${key} is: ${held.join(', ')}`, '')
+    return { ...result, message: () => `${result.message()}\n  ${found}` }
   },
 
   /** All running members follow one leader, have applied the same log to its end, and hold the same values. */

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url'
 import { inspect } from 'node:util'
 
-import type { Location, Page, TestInfoError } from '@playwright/test'
+import type { BrowserContext, Location, Page, TestInfoError } from '@playwright/test'
 
-import { ellipsize } from '../../src/core/lib/printable'
+import { printable } from '../../src/core/lib/printable'
 import type { Point } from '../../src/playground/debug/debugger'
 
 interface Moment extends Point {
@@ -16,6 +16,8 @@ export interface TestStep {
   /** A disposal is the end of an `await using` block. A request comes from a routed page. */
   readonly type: 'call' | 'disposal' | 'request'
   readonly title: string
+  /** Who sent a request: `page 1, request 3`. */
+  readonly source?: string
   /** The test's stack, innermost first. */
   readonly callers: readonly Location[]
   readonly before: Moment | null
@@ -100,9 +102,14 @@ export function withCallers(error: Error, callers: readonly Location[]): Error {
 export function titleOf(name: string, values: readonly unknown[]): string {
   const words = values.map((value) => {
     if (typeof value === 'string') return value
+    if (isContext(value)) return 'context'
     return isPage(value) ? 'page' : inspect(value, { breakLength: Infinity })
   })
-  return [name, ...words.map((word) => ellipsize(word.replaceAll(/\s+/g, ' '), 40))].join(' ')
+  return [name, ...words.map((word) => printable(word.replaceAll(/\s+/g, ' '), 40))].join(' ')
+}
+
+export function isContext(value: unknown): value is BrowserContext {
+  return typeof (value as Partial<BrowserContext> | null)?.addCookies === 'function'
 }
 
 export function isPage(value: unknown): value is Page {

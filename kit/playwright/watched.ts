@@ -1,6 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test'
 
 import type { ServerState } from '../../src/playground/api/snapshot'
+import type { Gate } from './hold'
 import { until } from './in-page'
 import { Ledger } from './ledger'
 import { Load, type LoadOptions } from './load'
@@ -8,7 +9,9 @@ import type { TestStep } from './steps'
 
 /** A fault that waits for routed requests. */
 export interface RequestFault {
-  readonly type: 'loseNextReply' | 'failNextRequests'
+  readonly type: 'loseNextReply' | 'failNextRequests' | 'holdNextRequest' | 'holdNextReply'
+  /** Only a hold has one. */
+  readonly gate?: Gate
   readonly method?: string
   readonly status?: number
   /** How many more requests it affects. */
@@ -27,8 +30,12 @@ export class Watched {
   /** Failures of checks that had to run before the end of the test. */
   readonly problems: Error[] = []
   readonly steps: TestStep[] = []
-  /** Whether a page of the test sends its requests to this cluster. */
-  isRouted = false
+  /** Whether the final check is done, and the run is kept. */
+  isFinished = false
+  /** The methods that the routes can answer. Empty until a page of the test is routed. */
+  readonly routedMethods = new Set<string>()
+  readonly routedPages: Page[] = []
+  requestCount = 0
   readonly requestFaults: RequestFault[] = []
   /** The loads that are not checked yet. `branch` is null for the own cluster, whose databases outlive the page. */
   private loads: { readonly load: Load; readonly branch: string | null }[] = []
@@ -46,7 +53,7 @@ export class Watched {
     this.page = page
     await this.ledger.attach(page)
     const leave = async (isForGood: boolean) => {
-      if (this.page === page) await this.beforeLeaving(isForGood)
+      if (this.page === page && !this.isFinished) await this.beforeLeaving(isForGood)
     }
     runBefore(page, 'reload', () => leave(false))
     runBefore(page, 'close', () => leave(false))

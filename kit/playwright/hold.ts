@@ -1,0 +1,42 @@
+import type { Fault } from './faults'
+
+/** A fault that keeps one routed request, or its reply. Undoing it releases what it holds. */
+export interface Hold extends Fault {
+  /** Waits until the request or the reply is held. */
+  untilHeld(): Promise<void>
+  /** Waits for that too, lets it go on, and waits until the request has ended or is held again. */
+  release(): Promise<void>
+}
+
+/** Where a request and the test wait for each other. */
+export class Gate {
+  readonly reached = signal()
+  readonly opened = signal()
+  /** The request has ended, or is held by its next gate. */
+  readonly passed = signal()
+  /** Whether a request is on its way through this gate. */
+  isTaken = false
+}
+
+export function holdOf(fault: Fault, gate: Gate, timeoutMs: number): Hold {
+  const untilHeld = () =>
+    new Promise<void>((resolve, reject) => {
+      const late = new Error(`No routed request or reply was held within ${timeoutMs / 1000} s.`)
+      const timer = setTimeout(() => reject(late), timeoutMs)
+      void gate.reached.promise.then(resolve).finally(() => clearTimeout(timer))
+    })
+  const undo = async () => {
+    await fault.undo()
+    gate.opened.resolve()
+    if (gate.isTaken) await gate.passed.promise
+  }
+  const release = () => untilHeld().then(undo)
+  return { ...fault, untilHeld, release, undo, [Symbol.asyncDispose]: undo }
+}
+
+/** Node 20 has no `Promise.withResolvers`. */
+function signal(): { readonly promise: Promise<void>; readonly resolve: () => void } {
+  let resolve!: () => void
+  const promise = new Promise<void>((done) => (resolve = done))
+  return { promise, resolve }
+}
