@@ -3,6 +3,7 @@ import { micros } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { inSlices } from '../../../runtime/recording/in-slices'
+import { commitOf } from '../../story/facts/command-kinds'
 import type { Fact } from '../../story/facts/fact'
 import { observe } from '../../story/facts/observe'
 import { extendPlot } from '../../story/plot/plot'
@@ -213,7 +214,7 @@ function probeOf(effect: Fact): Probe {
     if (isOfCandidate && applied.decisions.some(({ type }) => type === 'timedOut')) return true
     return facts.some((fact) => keyOf(fact) === key)
   }
-  const isUnique = effect.type === 'command' && effect.command.committedAt === effect.event
+  const isUnique = effect.type === 'command' && commitOf(effect.command) === effect.event
   return { event: effect.event, isUnique, isIn }
 }
 
@@ -223,8 +224,8 @@ function keyOf(fact: Fact): string {
     case 'vote':
       return fact.news.type
     case 'command': {
-      const { id, obstacle, result, committedAt } = fact.command
-      if (committedAt === fact.event) return `${id} committed`
+      const { id, obstacle, result } = fact.command
+      if (commitOf(fact.command) === fact.event) return `${id} committed`
       const reply = result?.type === 'done' ? digest(result.reply) : result?.type
       const isWaiting = obstacle !== null && result === null
       return isWaiting ? `${id} waits` : `${id} ${fact.stage} ${reply}`

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { capital, grouped } from '../../../core/explain/words'
 import { shownName } from '../../../core/invariants/shown-name'
