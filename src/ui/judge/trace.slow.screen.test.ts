@@ -443,8 +443,8 @@ describe('a file', () => {
       [
         "index 17 to 27 of 41",
         "index 28 to 41 of 41",
-        "index 14 to 28 of 41",
-        "index 1 to 15 of 41",
+        "index 14 to 36 of 41",
+        "index 1 to 24 of 41",
         "index 30 to 41 of 41",
         "index 17 to 27 of 41",
       ]

@@ -90,34 +90,10 @@ export function LogRow(props: LogRowProps) {
 }
 
 function Cells(props: LogRowProps) {
-  const { row, grid } = props
+  const { row } = props
   return row.pieces.map((piece, i) => {
-    if (piece.type === 'fold')
-      return (
-        <td
-          key={piece.place}
-          role="gridcell"
-          className={styles.fold}
-          title="Show the older entries"
-          data-fold
-        >
-          <span>{foldText(row.lastIndex, grid.firstSeen)}</span>
-        </td>
-      )
-    if (piece.type === 'more') {
-      const text = laterText(piece, row.lastIndex)
-      return (
-        <td
-          key={piece.place}
-          role="gridcell"
-          className={styles.fold}
-          title="Show the newer entries"
-          data-newer
-        >
-          {text !== '' && <span>{text}</span>}
-        </td>
-      )
-    }
+    if (piece.type === 'fold' || piece.type === 'more')
+      return <FoldCell key={piece.place} {...props} piece={piece} />
     if (piece.type === 'gap')
       return (
         <td key={piece.place} role="gridcell" className={styles.elided}>
@@ -126,6 +102,24 @@ function Cells(props: LogRowProps) {
       )
     return <LogCell key={piece.place} {...cellProps(props, piece, row.pieces[i - 1])} />
   })
+}
+
+/** Stands for the entries before or after those in view. */
+function FoldCell({ row, grid, piece }: LogRowProps & { readonly piece: Piece }) {
+  const isOlder = piece.type === 'fold'
+  return (
+    <td
+      role="gridcell"
+      className={styles.fold}
+      title={isOlder ? 'Show the older entries' : 'Show the newer entries'}
+      data-fold={isOlder || undefined}
+      data-newer={!isOlder || undefined}
+    >
+      <span>
+        {isOlder ? foldText(row.lastIndex, grid.firstSeen) : laterText(piece, row.lastIndex)}
+      </span>
+    </td>
+  )
 }
 
 function RowName({ row, grid }: LogRowProps) {

@@ -79,7 +79,7 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
     focus == null ? followedColumn(span, conflicting, newest) : columnAround(span, columnOf(focus))
   const step = folded.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
-  const planOpened = () => planGrid(opened(model), room)
+  const planOpened = () => planGrid(opened(model), room, Math.min(span.seen, wantedSeen))
   const plan = scroll.isFollowing ? folded : planOpened()
   const places = scroll.isFollowing
     ? placesFrom(span, scroll.first, pinned)
@@ -130,8 +130,7 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
 function opened(model: LogsModel): LogsModel {
   // A slide has no Follow, which would bring the words back.
   if (model.isSlide === true) return model
-  // Otherwise a log that wants many columns anyway would spend the new room on a larger font.
-  const wantedColumns = Math.max(wantedOpened, (model.content.wantedColumns ?? 0) + 3)
+  const wantedColumns = Math.max(wantedOpened, model.content.wantedColumns ?? 0)
   return { ...model, content: { ...model.content, wordsWidth: 0, wantedColumns } }
 }
 
@@ -146,7 +145,7 @@ function widenValues(layout: LogLayout, { valuesLengthIn }: LogsModel, spare: nu
 }
 
 /** All that doesn't depend on where the user has scrolled to: the rows, their columns, and the size of the font. */
-function planGrid(model: LogsModel, room: Size) {
+function planGrid(model: LogsModel, room: Size, keptTexts = maxSeen) {
   const { columnOf, indexOf } = model.folds ?? foldsOf([])
   const [start, end] = [columnOf(model.start), columnOf(model.end)]
   const drawnIn = (places: readonly Place[]) => {
@@ -180,7 +179,7 @@ function planGrid(model: LogsModel, room: Size) {
   const fitsAll = isAll && sumOf(least) <= forColumns
   const fold = foldWidth(model.end, layout)
   const seenOf = (some: readonly Wish[], width: number) =>
-    Math.max(leastSeen, columnsWithTexts(width, some))
+    Math.max(leastSeen, columnsWithTexts(width, isAll ? some : asOverview(some, keptTexts, layout)))
   const span = {
     start,
     end,
@@ -194,6 +193,17 @@ function planGrid(model: LogsModel, room: Size) {
     return { ...span, seen: Math.min(seen, end - first) }
   }
   return { layout, span, spanFrom, aside, hasNotes, columnOf, indexOf, drawnIn }
+}
+
+/** In a long log, a user looks for terms and differences. So the columns that opening adds have only their terms. */
+function asOverview(
+  wishes: readonly Wish[],
+  keptTexts: number,
+  { narrow }: LogLayout,
+): readonly Wish[] {
+  return wishes.map((wish, i) =>
+    i < keptTexts ? wish : { ...wish, width: Math.min(wish.width, narrow) },
+  )
 }
 
 type WishesIn = (layout: LogLayout) => readonly Wish[]

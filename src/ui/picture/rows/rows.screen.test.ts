@@ -50,15 +50,15 @@ it('a write opens on 1 of 5 copies, also before the leader’s disk has it', asy
 })
 
 describe('the fold', () => {
-  const common = Array.from({ length: 30 }, (_, i) => `1:x~${i}`).join(',')
-  const long = threeInStep.replaceAll('1:x~1 commit=1', `${common} commit=30`)
+  const common = Array.from({ length: 60 }, (_, i) => `1:x~${i}`).join(',')
+  const long = threeInStep.replaceAll('1:x~1 commit=1', `${common} commit=60`)
   const indexesOf = (server: string) =>
     attributesOf(`td[data-entry][data-server=${server}]`, 'data-column').map(Number)
   const openAtEntry = (scenario: string, followed: number) =>
     openPicture(scenario, createElement(Logs, { before: null, followed }))
 
   it.each([
-    ['commands', long, 30],
+    ['commands', long, 60],
     ['bare terms', threeInStep.replaceAll('1:x~1 commit=1', `${'1,'.repeat(99)}1 commit=100`), 100],
   ])('stands for older %s, and clicks open it, and then page back', async (_, scenario, end) => {
     const { user } = await openRows(scenario)
@@ -81,7 +81,7 @@ describe('the fold', () => {
     await user.click(await one('[data-fold]'))
     const last = indexesOf('S1').at(-1) ?? 0
     const later = await one('[data-newer]')
-    expect(later.textContent).toBe(`+${30 - last}`)
+    expect(later.textContent).toBe(`+${60 - last}`)
     await user.click(later)
     await becomes(() => indexesOf('S1')[0], last + 1)
   })
@@ -100,7 +100,7 @@ describe('the fold', () => {
 
   it('never hides the step’s entry', async () => {
     await openAtEntry(long, 12)
-    await one('#log-S1-30')
+    await one('#log-S1-60')
     expect(indexesOf('S1')).toContain(12)
     expect(indexesOf('S1')).not.toContain(11)
   })

@@ -254,6 +254,6 @@ describe('the logs at 1280×720', () => {
     expect(clipped.map(({ textContent }) => textContent)).toEqual([])
     expect(all('[data-form=narrow]')).toEqual([])
     await page.getByTitle('Show the older entries').first().click()
-    await isWhole(() => all('[data-entry^="S9:"]').slice(4))
+    await isWhole(() => all('[data-entry^="S9:"]').slice(11))
   })
 })

@@ -106,9 +106,9 @@ it('the arrow keys keep the focus on a tab that is drawn in another row', async 
 })
 
 describe('a phone', () => {
-  it.each(['intro', 'sandbox'] as const)('gives the ring a third of the %s', async (name) => {
+  it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
     await open(name, 390, 844)
-    expect(stageBox()[3]).toBeGreaterThanOrEqual(0.32 * 844)
+    expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
   })
 
   it('on its side shows all three lines of a long sentence', async () => {
