@@ -6,6 +6,7 @@ import { useScaledSize } from '../../parts/use-size'
 import styles from './StepSlider.module.css'
 import type { Player } from './player'
 import { sliderKeys } from './use-move-keys'
+import { StepTooltip } from './StepTooltip'
 import { useStepPointer } from './use-step-pointer'
 
 interface StepSliderProps {
@@ -61,12 +62,7 @@ export function StepSlider({ player, label = 'Shown step', above, children }: St
           />
         ))}
         {hover !== null && (
-          <span
-            className={styles.hover}
-            style={{ left: left(hover), translate: `${partOf(axis, hover) * -100}%` }}
-          >
-            {steps[hover]?.title ?? nameOf(hover)}
-          </span>
+          <StepTooltip part={partOf(axis, hover)} text={steps[hover]?.title ?? nameOf(hover)} />
         )}
       </div>
     </div>

@@ -1,6 +1,7 @@
 import type { Lesson } from '../../../course/lesson/lesson'
 import type { Player } from '../../controls/time/player'
 import { sliderKeys } from '../../controls/time/use-move-keys'
+import { StepTooltip } from '../../controls/time/StepTooltip'
 import { useStepPointer } from '../../controls/time/use-step-pointer'
 import styles from './ProgressBar.module.css'
 
@@ -46,14 +47,7 @@ export function ProgressBar({ lesson, player }: ProgressBarProps) {
             />
           </span>
         ))}
-        {hover !== null && (
-          <span
-            className={styles.hover}
-            style={{ left: percent(hover + 0.5), translate: `-${percent(hover + 0.5)}` }}
-          >
-            {nameOf(hover)}
-          </span>
-        )}
+        {hover !== null && <StepTooltip part={(hover + 0.5) / steps} text={nameOf(hover)} />}
       </div>
       {sections.length > 0 && (
         <p className={styles.section} data-section>

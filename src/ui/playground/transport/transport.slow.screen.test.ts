@@ -14,6 +14,7 @@ import { all, attributesOf, becomes, seesTexts, shownTexts } from '../../app/tes
 import { foldedPosition, foldsOf } from '../../controls/time/timeline-view'
 import styles from '../../controls/time/Timeline.module.css'
 import lineStyles from '../../controls/time/StepSlider.module.css'
+import tooltipStyles from '../../controls/time/StepTooltip.module.css'
 import { Transport } from './Transport'
 
 let stores: OpenedApp
@@ -117,7 +118,7 @@ describe('the time bar', () => {
     line.getBoundingClientRect = () => new DOMRect(0, 0, 900, 30)
     const clientX = Number.parseFloat(all(dots).at(-2)?.style.left ?? '') * 9 + 5
     fireEvent.pointerMove(line, { clientX, pointerType: 'mouse' })
-    await seesTexts(`.${lineStyles.hover}`, [story().at(-2)?.title ?? ''])
+    await seesTexts(`.${tooltipStyles.tooltip}`, [story().at(-2)?.title ?? ''])
     fireEvent.pointerDown(line, { clientX })
     fireEvent.pointerUp(line, { clientX })
     await becomes(moment, eventOf(-2))
