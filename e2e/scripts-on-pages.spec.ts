@@ -232,6 +232,18 @@ function another(mode: Seen['mode'], servers: number, values: Values): Seen {
   return { mode, values: all, isOwnShown: false, isOwnLive: false }
 }
 
+test('a script without greeting=off continues a demo’s first step', async ({ raft }) => {
+  await raft.visit(`./?speed=${speed}${demo.fragment}`)
+  await expect(demo.sign(raft.screen)).toBeVisible()
+  await raft.ready()
+  await raft.page.evaluate(async () => {
+    await window.raft.fork()
+    await window.raft.play()
+  })
+  const values = () => raft.page.evaluate(() => window.raft.state().servers[0]?.values)
+  await expect.poll(values).toEqual(demo.pending)
+})
+
 /** Opens the sandbox, and leaves it running with one write on all servers. */
 async function startInSandbox(raft: RaftPage): Promise<Script> {
   await raft.visit(`./?speed=${speed}&greeting=off#/sandbox`)

@@ -161,7 +161,8 @@ export class Screen {
 
   /** Begins a “what if” of the demo that is shown. */
   async whatIfCrashes(server: string): Promise<void> {
-    await this.button('What if…').press('Enter')
+    // A still's button may give way to the app's between the focus and the key, which then turns the page.
+    await this.page.locator('#root').locator(this.button('What if…')).press('Enter')
     await this.act('Crash', `Crash ${server}`)
   }
 
@@ -380,7 +381,7 @@ export class Screen {
           const { left, right, top, bottom } = words.getBoundingClientRect()
           const isInside =
             left >= edge.left && right <= edge.right && top >= edge.top && bottom <= edge.bottom
-          return isInside ? [] : [words.textContent]
+          return isInside || !words.checkVisibility() ? [] : [words.textContent]
         })
       }),
     )

@@ -20,7 +20,8 @@ async function turnDemo(page: Page, site: string): Promise<void> {
   // The address as a teacher copies it from an open demo.
   const sendApp = await openWithoutApp(page, `${site}&present#/demo/write`)
   await learn.turnEarly('Next', 'Client A asks for')
-  await learn.turnEarly('Next', 'Two of five are not enough')
+  await page.keyboard.press('ArrowDown')
+  await expect(learn.earlyText).toContainText('Two of five are not enough')
   await learn.turnEarly('Back', 'Client A asks for')
   await learn.earlyButton('What if…').click()
   await expect(learn.earlyWait).toHaveCSS('opacity', '1')

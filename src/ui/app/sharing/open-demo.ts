@@ -5,24 +5,22 @@ import { savedInEntry } from '../../../playground/store/address'
 import { demoIn, isTalk, pageOfRun } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { showRun } from '../../playground/sharing/show-run'
+import { prepareOpening } from '../../playground/talk/use-opening'
 import { talks } from '../../playground/talk/use-talk'
 
-/** Shows the demo of a link: its talk at the question, or else its run at the first substep. */
+/** Shows the demo of a link. Its run is at the first substep, or where an earlier release left it. */
 export async function openDemo(link: string, stores: Stores): Promise<void> {
   const demo = findDemo(demoIn(link))
   if (demo === undefined)
     throw new RequestError('There is no demo of this name. “Demos” lists all of them.')
   const earlier = eventInEarlierEntry(demo)
   const { run, ...talk } = await recordDemo(demo, earlier)
-  await showRun({ type: 'opened', run, complaints: [] }, stores)
-  talks.set(stores.cluster, talk)
   const [question] = talk.frames
   // A frame in another page has no talk.
   const opensTalk = stores.place !== undefined && isTalk(pageOfRun(link)) && earlier === null
-  // Scripts rely on a demo's first step having happened.
-  const isForScript = new URLSearchParams(location.search).get('greeting') === 'off'
-  if (opensTalk && !isForScript && question !== undefined)
-    await stores.cluster.goTo(question.world.count)
+  if (opensTalk && question !== undefined) await prepareOpening(stores, run, question)
+  await showRun({ type: 'opened', run, complaints: [] }, stores)
+  talks.set(stores.cluster, talk)
 }
 
 /** Gives a “what if” that is reopened the picture of its demo. */

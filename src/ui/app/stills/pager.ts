@@ -42,6 +42,8 @@ const turns: Readonly<Record<string, number>> = {
   PageUp: -1,
   ArrowRight: 1,
   ArrowLeft: -1,
+  ArrowDown: 1,
+  ArrowUp: -1,
   Enter: 1,
   ' ': 1,
 }
@@ -84,7 +86,10 @@ export function startPager(frame: HTMLElement, stills: Stills, options: PagerOpt
     const key = keyOf(event)
     const isOnControl = target instanceof Element && target.matches('button, a')
     const isPressing = isOnControl && (key === 'Enter' || key === ' ')
-    const by = altKey || ctrlKey || metaKey || shiftKey || isPressing ? undefined : turns[key]
+    // In a lesson, up and down scroll a text that is too long.
+    const isScrolling = /^Arrow(Up|Down)$/u.test(key) && page.querySelector('[data-talk]') === null
+    const hasModifier = altKey || ctrlKey || metaKey || shiftKey
+    const by = hasModifier || isPressing || isScrolling ? undefined : turns[key]
     if (by === undefined || hasApp()) return
     event.preventDefault()
     event.stopImmediatePropagation()

@@ -33,14 +33,16 @@ wrong S3 "It is down."
 
 /** Opens a page for a reader who prefers less motion, so that no step takes any time. */
 export async function openSlides(...options: Parameters<typeof openApp>): Promise<OpenedApp> {
+  setReducedMotion(true)
+  onTestFinished(() => setReducedMotion(false))
+  return openApp(...options)
+}
+
+export function setReducedMotion(isReduced: boolean): void {
   const { happyDOM } = window as unknown as {
     happyDOM: { settings: { device: { prefersReducedMotion: string } } }
   }
-  happyDOM.settings.device.prefersReducedMotion = 'reduce'
-  onTestFinished(() => {
-    happyDOM.settings.device.prefersReducedMotion = 'no-preference'
-  })
-  return openApp(...options)
+  happyDOM.settings.device.prefersReducedMotion = isReduced ? 'reduce' : 'no-preference'
 }
 
 /** Waits until the slide has this sentence, and its servers have arrived. */

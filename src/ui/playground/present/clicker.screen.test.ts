@@ -70,6 +70,9 @@ it.each([
   const app = await openSlides(address)
   await one('[data-testid=sentence]')
   await presents(app, true)
+  // A first key takes a talk's run to the question that is already shown.
+  await app.user.keyboard('{Shift}')
+  await app.cluster.settled()
   await pressOtherButtons(app)
   for (const key of ['{PageDown}', '{ArrowDown}', '{Enter}', ' ']) await turns(app, key)
   await pressOtherButtons(app)

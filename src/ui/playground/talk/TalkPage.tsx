@@ -23,13 +23,14 @@ import { ScreenTitle } from '../screen/ScreenTitle'
 import { DemoBar, DemoHeading } from './DemoBar'
 import { plainSentence } from './plain-sentence'
 import { specOfTalk, stepOfFrame, TalkLayout } from './TalkLayout'
+import { useOpening } from './use-opening'
 import { talks, useTalk } from './use-talk'
 import { WhatIfBar } from './WhatIfBar'
 
 /** A lesson has no talk. */
 const noTalk: Talk = { frames: [], clients: 2, parts: [...usualParts] }
 const unmarked: Step = { from: Infinity, before: null }
-const invitation = 'Your turn. Change something, and see what Raft does.'
+const invitation = 'Your turn. Change something, then press › to see what Raft does.'
 
 /**
  * A demo frame by frame, or a “what if” of a demo or a lesson. What if… only shows the actions. The first one begins a
@@ -45,7 +46,8 @@ export function TalkPage() {
   if (offeredAt !== null && offeredAt !== link) setOfferedAt(null)
   const busyText = useStore(busyStoreOf(cluster))
   const hasActions = isWhatIf || offeredAt === link
-  const player = useTalk(talk.frames, isWhatIf ? null : link)
+  const opening = useOpening(link)
+  const player = useTalk(talk.frames, isWhatIf ? null : link, opening !== null)
   const frame = player.isAtFrame ? talk.frames[player.index] : undefined
   const [tryIt] = useState(() => (demo === undefined ? savedInEntry().tryIt : null))
   const spec = useMemo(() => specOf(talk, hasActions, tryIt?.parts), [talk, hasActions, tryIt])
@@ -78,6 +80,7 @@ export function TalkPage() {
         )
       }
       spec={spec}
+      still={opening}
       step={step ?? story.step}
       sentence={busyText ?? sentence}
       isMarked={!hasActions && frame !== undefined && isEnd}

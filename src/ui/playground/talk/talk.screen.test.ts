@@ -1,5 +1,10 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
+import { serverId } from '../../../core/raft/index'
+import { leaderOf } from '../../../core/world/queries'
+import { demos, findDemo } from '../../../playground/demos/demos'
+import { recordDemo } from '../../../playground/demos/record-demo'
+import { saveInEntry } from '../../../playground/store/address'
 import type { OpenedApp } from '../../app/testing/open-app'
 import {
   all,
@@ -10,7 +15,8 @@ import {
   seesTexts,
   textsOf,
 } from '../../app/testing/read-page'
-import { openSlides, says, stepRow } from '../../app/testing/slides'
+import { openSlides, says, setReducedMotion, stepRow } from '../../app/testing/slides'
+import { talks } from './use-talk'
 
 const invitation = /^Your turn/u
 const menuItems = () => attributesOf('[role=menuitem]', 'aria-label')
@@ -22,6 +28,17 @@ async function openAt(name: string, frame: number): Promise<OpenedApp> {
   for (let i = 0; i < frame; i++) await app.user.keyboard('{PageDown}')
   await becomes(() => textsOf('nav .vh')[0]?.split(' ')[0], `${frame + 1}`)
   await one('[data-sentence][aria-busy=false]')
+  return app
+}
+
+/** Opens a demo on the way to its second frame, with a clock that stands still. */
+async function openInMotion(): Promise<OpenedApp> {
+  const app = await openAt('election', 0)
+  setReducedMotion(false)
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+  onTestFinished(() => clock.mockRestore())
+  await app.press('Next')
+  await one('[data-sentence][aria-busy=true]')
   return app
 }
 
@@ -39,6 +56,47 @@ describe('a demo', () => {
     await app.user.keyboard('{End}')
     await says(/^A write is committed once/u)
     expect(stepRow()).toBe('6 of 6 | What if… | Back | (Next)')
+  })
+
+  it('is after its first substep for a script, until a person acts on the question', async () => {
+    const { run, frames } = await recordDemo(findDemo('write')!)
+    const app = await openAt('write', 0)
+    const event = () => app.cluster.state().moment?.event
+    expect(event()).toBe(run.moment)
+    expect(textsOf('[data-entry]').join()).not.toContain('x=2')
+    await app.press('What if…')
+    await becomes(event, frames[0]?.world.count)
+    await says(invitation)
+  })
+
+  it('ends a motion at a script’s request, instead of leading back from its branch', async () => {
+    const app = await openInMotion()
+    await app.cluster.request({ type: 'crash', server: serverId('S2'), fault: null }, 'script')
+    await one('[data-sentence][aria-busy=false]')
+    expect(app.cluster.state().shown).toBe(app.cluster.state().live)
+  })
+
+  it.each(demos)('$name turns from its question to the next frame, and back', async (demo) => {
+    const { run, frames } = await recordDemo(demo)
+    // Otherwise a first input would not move the run, and the still would stay.
+    expect(run.moment).not.toBe(frames[0]?.world.count)
+    const app = await openAt(demo.name, 1)
+    await says(frames[1]!.sentence)
+    expect(app.cluster.state().moment?.event).toBe(frames[1]?.world.count)
+    await app.press('Back')
+    await becomes(() => app.cluster.state().moment?.event, frames[0]?.world.count)
+  })
+
+  it.each(['write', 'partition'])('%s keeps a turn of the stills while it opens', async (name) => {
+    const link = `#/demo/${name}`
+    const set = talks.set.bind(talks)
+    const spy = vi.spyOn(talks, 'set').mockImplementation((...given) => {
+      saveInEntry({ frame: { link, index: 1 } })
+      return set(...given)
+    })
+    await openSlides(link)
+    await says((await recordDemo(findDemo(name)!)).frames[1]!.sentence)
+    spy.mockRestore()
   })
 
   it('names the heartbeats of the frame that is about them, and no others', async () => {
@@ -98,6 +156,13 @@ describe('What if…', () => {
     await app.press('Back to the demo')
     await says(/^\(e\) Back to \(c\)/u)
     expect(location.hash).toBe('#/demo/figure-8')
+  })
+
+  it('begins at the frame, also while the motion to it is under way', async () => {
+    const { frames } = await recordDemo(findDemo('election')!)
+    const app = await openInMotion()
+    await app.press('What if…')
+    await becomes(() => app.cluster.state().moment?.event, frames[1]?.world.count)
   })
 
   it('says that the servers are starting, and offers nothing else meanwhile', async () => {

@@ -26,6 +26,7 @@ export interface TalkPlayer {
   readonly move: (to: Move) => void
   /** Starts or stops turning the frames by themselves. */
   readonly toggleMotion: () => void
+  /** Stays at the frame. A motion to it jumps to its end. */
   readonly stop: () => void
 }
 
@@ -37,12 +38,17 @@ interface Turn {
 }
 
 /** Turns the frames of the demo at `link`. Its history entry keeps the frame. A null link leaves the run alone, as a “what if” does. */
-export function useTalk(frames: readonly Frame[], link: string | null): TalkPlayer {
+export function useTalk(
+  frames: readonly Frame[],
+  link: string | null,
+  isOpening: boolean,
+): TalkPlayer {
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
-  const shown = useFrameStore(debugStore, (state) => placeIn(frames, state))
+  const place = useFrameStore(debugStore, (state) => placeIn(frames, state))
+  const shown = isOpening ? { index: 0, isAtFrame: true } : place
   const isForked = useFrameStore(debugStore, (state) => shownBranch(state).origin !== 'opened')
-  const [turn, setTurn] = useState(() => savedTurn(link, frames))
+  const [turn, setTurn] = useState<Turn | null>(null)
   const [isPlaying, setPlaying] = useState(false)
   const [lastLink, setLastLink] = useState(link)
   const isMoving = turn !== null && !turn.isOver
@@ -55,11 +61,20 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
     setTurn({ ...turn, isOver: true })
   }
 
+  const resume = useEffectEvent(() => {
+    const saved = savedTurn(link, frames)
+    if (!isOpening || saved?.index !== 0) setTurn(saved)
+  })
+  // oxlint-disable-next-line react/set-state-in-effect -- The stills' pager turns until the page is drawn, which is after its first render.
+  useLayoutEffect(() => resume(), [])
   useLayoutEffect(() => {
     const frame = turn === null || turn.isOver ? undefined : frames[turn.index]
     if (frame === undefined) return undefined
     const motion = new AbortController()
-    run(() => showFrame(cluster, frame, turn?.hasMotion === true, motion.signal))
+    run(async () => {
+      const isShown = await showFrame(cluster, frame, turn?.hasMotion === true, motion.signal)
+      if (!isShown && !motion.signal.aborted) setTurn(null)
+    })
     return () => motion.abort()
   }, [turn, frames, cluster, run])
   useEffect(() => {
@@ -80,17 +95,25 @@ export function useTalk(frames: readonly Frame[], link: string | null): TalkPlay
     if (to === 'start' || to === 'end') turnTo(to === 'start' ? 0 : frames.length - 1)
   }
   const sentenceToRead = isPlaying && !isMoving ? frames[index]?.sentence : undefined
-  const onRead = useEffectEvent(() => turnTo(index + 1, true))
-  useEffect(() => {
-    if (sentenceToRead === undefined) return undefined
-    const timer = setTimeout(onRead, readingMs(sentenceToRead))
-    return () => clearTimeout(timer)
-  }, [sentenceToRead])
+  useReadingTimer(sentenceToRead, () => turnTo(index + 1, true))
 
   const toggleMotion = () => setPlaying(!isPlaying)
-  const stop = () => setPlaying(false)
+  function stop(): void {
+    setPlaying(false)
+    if (isMoving) turnTo(index)
+  }
   const hasMotion = turn?.hasMotion ?? false
   return { index, isAtFrame, isMoving, hasMotion, move, toggleMotion, stop }
+}
+
+/** Calls `onRead` once a sentence has stood long enough to be read. */
+function useReadingTimer(sentence: string | undefined, onRead: () => void): void {
+  const onTimeout = useEffectEvent(onRead)
+  useEffect(() => {
+    if (sentence === undefined) return undefined
+    const timer = setTimeout(onTimeout, readingMs(sentence))
+    return () => clearTimeout(timer)
+  }, [sentence])
 }
 
 /** The way to the frame that the history entry has for a link. The stills' pager may have turned to it while the app was loading. */
@@ -118,13 +141,16 @@ function branchOf({ isOtherEnding }: Frame, { branches }: DebugState): string | 
 /** How long the way to a frame is played, in real milliseconds: at a twentieth of real speed, within these bounds. */
 const playedMs = { least: 600, most: 1800, perWorldMs: 20 }
 
-/** If time has passed on the way to a frame, `plays` shows that, so that timers are seen to run. */
+/**
+ * If time has passed on the way to a frame, `plays` shows that, so that timers are seen to run.
+ * Resolves with false if the signal, or an act that has begun another branch, has ended the motion.
+ */
 export async function showFrame(
   cluster: Debugger,
   frame: Frame,
   plays: boolean,
   signal?: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const { world, before } = frame
   const branch = branchOf(frame, cluster.state())
   const worldMs = before === null ? 0 : (world.at - before.at) / 1000
@@ -133,11 +159,14 @@ export async function showFrame(
     const length = Math.min(most, Math.max(least, worldMs * perWorldMs))
     const { timeline } = shownBranch(cluster.state())
     const end = performance.now() + length
-    for (let left = length; left > 0 && signal?.aborted !== true; left = end - performance.now()) {
+    for (let left = length; left > 0; left = end - performance.now()) {
       const at = Math.floor(world.at - (1000 * worldMs * left) / length)
       await cluster.goTo(Math.min(eventAt(timeline, at), world.count - 1), branch, at)
       await afterMs(frameMs)
+      await cluster.settled()
+      if (signal?.aborted === true || cluster.state().shown !== branch) return false
     }
   }
-  if (signal?.aborted !== true) await cluster.goTo(world.count, branch)
+  await cluster.goTo(world.count, branch)
+  return true
 }
