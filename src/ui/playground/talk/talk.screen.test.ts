@@ -245,6 +245,19 @@ describe('Try it', () => {
     await says('S2, S3 and S4 are down. Too few can work together, so no write can finish.')
   })
 
+  it('says why a write still waits when new ones can finish', async () => {
+    const app = await openSlides('#/learn/in-15-minutes/why-copies')
+    await app.press('Try it')
+    await app.press('Crash')
+    await app.press('Restart S4')
+    await choose(app, 'Cut', 'Split in two')
+    await choose(app, 'Write', 'Write x=2')
+    await says(/Writes have to wait/u)
+    const leader = () => leaderOf(app.clusterStore.getState().world ?? expect.unreachable())
+    for (let i = 0; i < 20 && leader() === 'S1'; i++) await app.cluster.move('nextStep')
+    await says(/cut\. S1 reaches too few others to finish a write\. S[345] can take new ones\.$/u)
+  })
+
   it('has the parts that its step shows on request', async () => {
     const app = await openSlides('#/learn/sessions/end')
     await app.press('Try it yourself')
