@@ -97,6 +97,25 @@ test('the way back from a “what if” survives reloads, also while it is being
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
 })
 
+test('a second tab opens a copy of a “what if” by its address', async ({
+  raft,
+  view,
+  otherTab,
+}) => {
+  await raft.visit('./?speed=1#/demo/split-vote')
+  await view.expectFrame(question)
+  await view.whatIfCrashes('S3')
+  await expect(raft.page).toHaveURL(whatIf)
+
+  // The first tab may still be writing it.
+  await expect(async () => {
+    await otherTab.page.goto(raft.page.url())
+    await expect(otherTab.screen.sentence).toBeVisible()
+    expect(await otherTab.screen.server('S3').getAttribute('data-role')).toBe('down')
+  }).toPass()
+  await expect(otherTab.page).toHaveURL(whatIf)
+})
+
 test('each “what if” has an address, and Back and a reload show the one that it names', async ({
   raft,
   view,

@@ -70,7 +70,8 @@ async function openApp(): Promise<void> {
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
   const { promise: works, resolve: onWorking } = withResolvers()
-  const places = placesOf(opened, { ...recallView(opened.site), route }, works)
+  const takenName = isInOtherTab ? `${opened.site}${asked.name}` : undefined
+  const places = placesOf(opened, { ...recallView(opened.site), route }, works, takenName)
   const { viewStore } = places.sandbox
   const shown = () => places.shown.getState().stores
   keepScenario(opened.site, opened.name)
@@ -99,7 +100,12 @@ function withResolvers(): { readonly promise: Promise<void>; readonly resolve: (
 }
 
 /** `works` resolves once the first page can be used. */
-function placesOf(opened: OpenCluster, view: Partial<ViewState>, works: Promise<void>): Places {
+function placesOf(
+  opened: OpenCluster,
+  view: Partial<ViewState>,
+  works: Promise<void>,
+  takenName: string | undefined,
+): Places {
   const name = `${opened.site}${opened.name}`
   // A script that reloads the page expects its own cluster to start from the disks.
   const isReopened = address.searchParams.get('greeting') !== 'off'
@@ -117,7 +123,7 @@ function placesOf(opened: OpenCluster, view: Partial<ViewState>, works: Promise<
       signal: new AbortController().signal,
     })
   }
-  return openPlaces({ ...opened, name, openSaved, mayReopen, view })
+  return openPlaces({ ...opened, name, takenName, openSaved, mayReopen, view })
 }
 
 /** After a reload, the user may have changed the speed that the address has asked for. */

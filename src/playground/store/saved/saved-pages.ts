@@ -21,13 +21,13 @@ import { onHidden } from './on-hidden'
 export interface SavedPages {
   /**
    * Saves the branches of a page that `isWhatIf` names, from now on. Call `signal`'s abort before the cluster is closed:
-   * that saves the live one a last time. Resolves once a reload would find it.
+   * that saves the live one a last time. Resolves once a reload would find it, with a function that saves it at once.
    */
   keepWhatIfs(
     cluster: Debugger,
     isWhatIf: (id: string) => boolean,
     signal: AbortSignal,
-  ): Promise<void>
+  ): Promise<() => Promise<void>>
   /** Null if it is not stored. */
   readWhatIf(id: string): Promise<SavedRun | null>
   /** The other stored “what ifs” that forks connect with this one, oldest first. */
@@ -76,7 +76,7 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
       addEventListener('pagehide', saveLive, { signal })
       onHidden(saveLive, signal)
       signal.addEventListener('abort', saveLive)
-      return isRead
+      return isRead.then(() => async () => (await keeper)?.flush())
     },
     readWhatIf: (id) =>
       queue.run(async () => {
@@ -89,6 +89,21 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
     readRelatives: (whatIf) => queue.run(async () => readRelatives(await whatIfs, whatIf)),
     putFile: (file) => void queue.run(async () => put(await files, { ...file, length: 0 })),
     readFile: (id) => queue.run(async () => read(await files, id)),
+  }
+}
+
+/** For a tab whose address was copied from another one. It reads that tab's runs too, but changes only its own copies. */
+export function withFallback(own: SavedPages, other: SavedPages): SavedPages {
+  return {
+    ...own,
+    readWhatIf: async (id) => (await own.readWhatIf(id)) ?? other.readWhatIf(id),
+    async readFile(id) {
+      const ownFile = await own.readFile(id)
+      if (ownFile !== null) return ownFile
+      const file = await other.readFile(id)
+      if (file !== null) own.putFile(file)
+      return file
+    },
   }
 }
 

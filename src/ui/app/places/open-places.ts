@@ -23,6 +23,8 @@ export interface PlacesOptions {
   readonly endBeside: () => void
   /** The name under which runs are saved. */
   readonly name: string
+  /** That of the cluster that the address has asked for, if another tab runs it. */
+  readonly takenName?: string | undefined
   /** Reopens the sandbox's last run, and saves it from then on. It is called when the sandbox is first entered. */
   readonly openSaved: (sandbox: Stores) => Promise<SavedSandbox>
   /** Whether there may be a run to reopen, so that the sandbox must wait for it. */
@@ -110,8 +112,11 @@ export function openPlaces(options: PlacesOptions): Places {
 
 function openTab(options: PlacesOptions, send: Tab['send']): Tab {
   const savedPages = loadOnce(async () => {
-    const { openSavedPages } = await import('../../../playground/store/saved/saved-pages')
-    return openSavedPages(options.name, shownClusterStore(shown))
+    const { openSavedPages, withFallback } =
+      await import('../../../playground/store/saved/saved-pages')
+    const open = (name: string) => openSavedPages(name, shownClusterStore(shown))
+    const { name, takenName } = options
+    return takenName === undefined ? open(name) : withFallback(open(name), open(takenName))
   })
   let visits = 0
   const newPlace = (): Place => ({

@@ -29,7 +29,7 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
     (await place.savedPages()).keepWhatIfs(cluster, (id) => whatIfs.has(id), signal),
   )
   const report = (error: unknown) => addNotice(clusterStore, problemText(error))
-  const untilSaving = () => keep().catch(report)
+  const untilSaving = async () => void (await keep().catch(report))
   const unsubscribe = cluster.subscribeToActs(onAct)
   // Chaos and scenarios begin a branch without an act, and the address of a “what if” must follow them too.
   let live = ''
@@ -56,8 +56,13 @@ export function startPageRun(stores: Stores, place: Place, onAct: () => void): P
       void untilSaving().then(() => signal.aborted || showWhatIf(stores))
     },
     keepWhatIf() {
-      whatIfs.add(whatIfIn(linkOf(viewStore.getState().route)) ?? '')
-      keep().catch(report)
+      const id = whatIfIn(linkOf(viewStore.getState().route)) ?? ''
+      if (whatIfs.has(id)) return
+      whatIfs.add(id)
+      // Its time may be paused, so that no further change would save it.
+      keep()
+        .then((saveNow) => saveNow())
+        .catch(report)
     },
     close() {
       stopScenario()
