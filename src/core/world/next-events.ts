@@ -24,7 +24,7 @@ export interface NextEvent {
   readonly request: Request
   /** A sentence that says why it can't happen now, or null. */
   readonly blocked: string | null
-  /** A sentence that says why the message would be lost on delivery, or null. */
+  /** Why the message would be lost on delivery, such as `S2 has crashed`, or null. */
   readonly loss: string | null
   readonly flying: InFlight | null
   readonly timer: Timer | null
@@ -94,13 +94,13 @@ export function lossIn(
   return log === undefined ? 'down' : lossOnDelivery(links, flying, log)
 }
 
-/** The same as a sentence. */
+/** The same in words. */
 function lossOf(flying: InFlight, world: World): string | null {
   const { from, to } = flying
   const loss = lossIn(world, flying)
-  if (loss === 'cut') return `It is lost: the link from ${from} to ${to} is cut.`
-  if (loss === 'down') return `It is lost: ${to} has crashed.`
-  return loss && `It is lost: the next message to ${to} is dropped.`
+  if (loss === 'cut') return `the link from ${from} to ${to} is cut`
+  if (loss === 'down') return `${to} has crashed`
+  return loss && `the next message to ${to} is dropped`
 }
 
 /** A sentence if the message can't be delivered now, else null. */

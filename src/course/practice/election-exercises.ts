@@ -1,4 +1,4 @@
-import { listed } from '../../core/explain/words'
+import { capital, listed } from '../../core/explain/words'
 import type { RaftNode, ServerId } from '../../core/raft/index'
 import { askLines, pickLines, type Choice, type Exercise, type Random } from './exercise'
 import {
@@ -28,16 +28,17 @@ export function voteExercise(random: Random, variant: number): Exercise | null {
     reply.type === 'RequestVoteResponse' && reply.voteGranted ? [reply.from] : [],
   )
   if (granted.length !== variant + 1) return null
+  const reasonOf = (id: ServerId) => voteReason(nodeOf(cluster, id), term)
   const marks = fiveServers
     .filter((id) => id !== candidate)
     .map((id) => ({
       answer: id,
       isRight: granted.includes(id),
-      why: voteReason(nodeOf(cluster, id), term),
+      why: `${capital(reasonOf(id))}.`,
     }))
   const verdicts = marks.map(
-    ({ answer, isRight, why }) =>
-      `${answer} ${isRight ? 'grants its vote' : 'refuses'}, because ${why.charAt(0).toLowerCase()}${why.slice(1)}`,
+    ({ answer, isRight }) =>
+      `${answer} ${isRight ? 'grants its vote' : 'refuses'}, because ${reasonOf(answer)}.`,
   )
   const rule = `${candidate} asks for votes in term ${term}. A server refuses only if it is in a later term, or if it has already voted in term ${term}.`
   return {
@@ -77,11 +78,11 @@ function randomElections(random: Random): ScriptedCluster {
 
 function voteReason({ currentTerm, votedFor }: RaftNode, term: number): string {
   if (currentTerm < term)
-    return `It has not been in term ${term} before, and so has not voted in that term.`
-  if (currentTerm > term) return `It is already in the later term ${currentTerm}.`
+    return `it has not been in term ${term} before, and so has not voted in that term`
+  if (currentTerm > term) return `it is already in the later term ${currentTerm}`
   return votedFor === null
-    ? `It has not voted in term ${term} before.`
-    : `It has already voted in term ${term}.`
+    ? `it has not voted in term ${term} before`
+    : `it has already voted in term ${term}`
 }
 
 /** Who can win this election? In one variant of four, a server is down. */

@@ -115,14 +115,14 @@ function elected(substep: Substep, counted: Tally | null): RuleLine {
 
 function notCounted(
   { before }: Substep,
-  { from, term }: RequestVoteResponse | PreVoteResponse,
+  { type, from, term }: RequestVoteResponse | PreVoteResponse,
   because: 'olderTerm' | 'notCandidate' | 'notVoter',
 ): string {
   switch (because) {
     case 'olderTerm':
       return `${from}’s answer is of term ${term}, not ${before.currentTerm}: not counted`
     case 'notCandidate':
-      return `it is no candidate: ${from}’s answer is not counted`
+      return `it is no ${type === 'PreVoteResponse' ? 'pre-candidate' : 'candidate'}: ${from}’s answer is not counted`
     case 'notVoter':
       return `${from} does not vote in this configuration: not counted`
   }
@@ -159,7 +159,7 @@ export function preVoteCounted(substep: Substep, message: PreVoteResponse): Rule
   const words =
     ignored.because === 'olderTerm'
       ? `${message.from}’s answer is about term ${message.term}, not ${substep.before.currentTerm + 1}: not counted`
-      : notCounted(substep, message, ignored.because).replace('no candidate', 'no pre-candidate')
+      : notCounted(substep, message, ignored.because)
   return preVoteBox([notReached(begins, words)])
 }
 

@@ -225,14 +225,8 @@ export function leaderSends(substep: Substep): RuleBox {
       ({ to, prevLogIndex, entries }) =>
         `${to}: ${compared(end, '≥', prevLogIndex + 1)}, ${indexes(prevLogIndex + 1, prevLogIndex + entries.length)}`,
     )
-    lines.push(
-      holds(
-        sends,
-        listed(names)
-          .replaceAll(/, (?=S\d+:)/g, '; ')
-          .replace(' and ', '; '),
-      ),
-    )
+    const shown = names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} more`] : names
+    lines.push(holds(sends, shown.join('; ')))
   }
   if (empty.length > 0)
     lines.push(done(heartbeats, `to ${listed([...new Set(empty.map(({ to }) => to))])}`))

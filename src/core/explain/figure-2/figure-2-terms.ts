@@ -40,9 +40,9 @@ function higherTerm(substep: Substep, message: RaftMessage): RuleLine {
   if (message.term <= before.currentTerm) return fails(line, words)
   const fell = decisionIn(substep, 'becameFollower')
   if (fell === null) return holds(line, `${words}: term ${message.term}, ${stays(after.role.type)}`)
-  const was =
-    fell.wasRole === 'follower' ? 'follower of' : `no ${roleName(fell.wasRole)} any more in`
-  return holds(line, `${words}: ${was} term ${message.term}`, fell.wasRole !== 'follower')
+  const stepsDown = fell.wasRole !== 'follower'
+  const role = stepsDown ? 'steps down to follower' : 'follower'
+  return holds(line, `${words}: ${role} of term ${message.term}`, stepsDown)
 }
 
 const staleLine = printed('All 3', 'A message of an older term has no effect', '§5.1')

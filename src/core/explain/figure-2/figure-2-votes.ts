@@ -97,7 +97,8 @@ function voted(substep: Substep, message: RequestVote): RuleLine {
   const isNewTerm = termInForce(substep, message) > before.currentTerm
   const votedFor = isNewTerm ? null : before.votedFor
   const isFree = votedFor === null || votedFor === message.from
-  const off = isFree ? '' : ' (one vote a term is switched off)'
+  const off =
+    isFree || refused?.because.type === 'voted' ? '' : ' (one vote a term is switched off)'
   const votes = `votedFor is ${votedFor ?? 'null'}${off}`
   if (refused !== null) return fails(grant, `${refusal(refused.because, votes)}: refused`, true)
   const log = upToDate(substep, message)
@@ -107,7 +108,7 @@ function voted(substep: Substep, message: RequestVote): RuleLine {
 function refusal(because: VoteRefusal, votes: string): string {
   switch (because.type) {
     case 'voted':
-      return votes.replace(/ \(.*/, '')
+      return votes
     case 'logBehind':
       return `${votes}; ${place(because.theirs)} is behind ${place(because.mine)}`
     case 'leaderHeard':

@@ -245,7 +245,7 @@ describe('a leader', () => {
 
   it('steps down for a higher term in any message', () => {
     const lines = linesOf(leaderOf(), voteAsked(7, [9, 6]))
-    expect(lines[0]).toBe('All 2 true*: 7 > 1 is true: no leader any more in term 7')
+    expect(lines[0]).toBe('All 2 true*: 7 > 1 is true: steps down to follower of term 7')
   })
 })
 

@@ -279,7 +279,7 @@ function Foreseen({ selection, world, showsLogs }: ForeseenProps) {
 }
 
 function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
-  return <p>{useForeseen(choice, world)?.replace('If it runs', 'If its timer runs') ?? ' '}</p>
+  return <p>{useForeseen(choice, world) ?? ' '}</p>
 }
 
 /** Delivers the oldest message until none is left, or the learner goes elsewhere. Like the sandbox, it stops at broken safety. */

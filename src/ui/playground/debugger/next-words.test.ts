@@ -100,10 +100,10 @@ describe('what is foreseen', () => {
     for (let next = nextEvent(now()); next?.kind === 'message'; next = nextEvent(now()))
       await cluster.request(next.request)
     expect(await foreseen(first(({ timer }) => timer === 'election'))).toMatch(
-      /^If it runs out: S\d times out/,
+      /^If its timer runs out: S\d times out/,
     )
     expect(await foreseen(first(({ timer }) => timer === 'heartbeat'))).toBe(
-      'If it runs out: S1 sends heartbeats to S2, S3.',
+      'If its timer runs out: S1 sends heartbeats to S2, S3.',
     )
   })
 

@@ -68,7 +68,7 @@ export function foreseenWords({ kind }: NextEvent, steps: readonly RecordedStep[
 
 const conditions: Readonly<Record<NextEvent['kind'], string>> = {
   message: 'If delivered',
-  timer: 'If it runs out',
+  timer: 'If its timer runs out',
   write: 'If it completes',
   client: 'If it does',
   server: 'Then',

@@ -51,6 +51,9 @@ describe('what can happen next', () => {
     expect(stores.viewStore.getState().selection).toMatchObject({ type: 'message' })
     expect(actions()).toEqual(['Deliver', 'Drop', 'Hold', 'Duplicate'])
     expect(world()).toBe(before)
+    await stores.cluster.request({ type: 'cut', from: s1, to: serverId('S3') })
+    const lost = 'If delivered: it is lost, because the link from S1 to S3 is cut.'
+    await waitFor(() => expect(foreseen()).toEqual([lost]))
   })
 
   it('is carried out by its first action, and the focus goes on to the next', async () => {

@@ -12,8 +12,8 @@ const restMs = 50
 /** Describes what would happen if this event came next, or why it can't. Null until that is known. */
 export function useForeseen(choice: NextEvent, world: World): string | null {
   const { cluster } = useStores()
-  const known =
-    choice.blocked ?? (choice.loss === null ? null : `If delivered: ${inside(choice.loss)}`)
+  const { blocked, loss } = choice
+  const known = blocked ?? (loss === null ? null : `If delivered: it is lost, because ${loss}.`)
   // The world and the event's id identify the event.
   const foreseen = useAsync(known === null ? [world, choice.id] : null, async (signal) => {
     await afterMs(restMs)
@@ -23,9 +23,4 @@ export function useForeseen(choice: NextEvent, world: World): string | null {
       .then((steps) => foreseenWords(choice, steps), problemText)
   })
   return known ?? foreseen ?? null
-}
-
-/** The sentence with a small first letter, for use after a colon. */
-function inside(sentence: string): string {
-  return sentence.slice(0, 1).toLowerCase() + sentence.slice(1)
 }
