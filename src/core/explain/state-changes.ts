@@ -1,10 +1,20 @@
 import { commonPrefix } from '../lib/common-prefix'
-import { lastIndex, termAt, logIndex, type Log, type RaftNode, type ServerId } from '../raft/index'
+import {
+  lastIndex,
+  termAt,
+  logIndex,
+  type Log,
+  type Micros,
+  type RaftNode,
+  type ServerId,
+} from '../raft/index'
+import { ownTime } from '../server/own-clock'
 import type { Server } from '../server/server'
 import type { AppliedRecord } from '../world/recorded-step'
 import { diskOf } from '../world/disk-of'
 import { placedOf } from '../world/queries'
 import type { ServerSlot, World } from '../world/world'
+import { ms } from './figure-2/rule-box'
 import { describeConfiguration } from './member-words'
 import { roleName } from './phrase'
 
@@ -29,7 +39,8 @@ export function stateChanges(step: AppliedRecord, before: World | null): readonl
   const was = server === null ? undefined : before?.servers[server]
   const is = server === null ? undefined : step.applied.world.servers[server]
   if (was === undefined || is === undefined) return []
-  const [old, now] = [new Map(fieldsOf(was)), new Map(fieldsOf(is))]
+  const { at } = step.applied.world
+  const [old, now] = [new Map(fieldsOf(was, at)), new Map(fieldsOf(is, at))]
   // The text of a log tells only where it begins and ends, so a cut is named.
   const cut = was.server && is.server && cutFrom(was.server.raft.log, is.server.raft.log)
   if (cut !== null) old.set('log', `${old.get('log')}, cut from ${cut}`)
@@ -51,14 +62,14 @@ const statusWords: Readonly<Record<ServerSlot['status'], string>> = {
   refused: 'not started',
 }
 
-function fieldsOf(slot: ServerSlot): readonly Field[] {
+function fieldsOf(slot: ServerSlot, at: Micros): readonly Field[] {
   const { status, server, failure } = slot
   const disk = diskOf(slot)
   // The disk of a server is known from its first start on.
   if (slot.incarnation === 0) return [['status', statusWords[status]]]
   return [
     ['status', statusWords[status]],
-    ...(server === null ? ofPersistent(disk) : ofServer(server)),
+    ...(server === null ? ofPersistent(disk) : ofServer(server, ownTime(slot.clock, at))),
     ['members', describeConfiguration(placedOf(slot).configuration)],
     ['on disk', disk.serial === 0 ? 'nothing' : `write ${disk.serial}`],
     ...(failure === null ? [] : [['failure', failure] as const]),
@@ -78,28 +89,28 @@ function ofPersistent(
   ]
 }
 
-function ofServer(server: Server): readonly Field[] {
+function ofServer(server: Server, now: Micros): readonly Field[] {
   const { raft } = server
   return [
     ['role', roleName(raft.role.type)],
     ...ofPersistent(raft),
     ['commitIndex', `${raft.commitIndex}`],
     ['lastApplied', `${server.lastApplied}`],
-    ...ofRole(raft),
+    ...ofRole(raft, now),
     ['being written', server.writing === null ? 'nothing' : `write ${server.writing.serial}`],
     ['reads that wait', `${server.reads.length}`],
     ['clients that wait', `${server.waiting.length}`],
   ]
 }
 
-function ofRole({ role, id }: RaftNode): readonly Field[] {
+function ofRole({ role, id }: RaftNode, now: Micros): readonly Field[] {
   switch (role.type) {
     case 'follower':
-      return [['leader', role.leaderId ?? 'unknown'], timer(role.electionDeadline)]
+      return [['leader', role.leaderId ?? 'unknown'], timer(role.electionDeadline - now)]
     case 'preCandidate':
     case 'candidate': {
       const votes = Object.entries(role.votes).flatMap(([voter, isFor]) => (isFor ? [voter] : []))
-      return [['votes', votes.join(', ')], timer(role.electionDeadline)]
+      return [['votes', votes.join(', ')], timer(role.electionDeadline - now)]
     }
     case 'leader':
       return [
@@ -114,12 +125,9 @@ function ofRole({ role, id }: RaftNode): readonly Field[] {
   }
 }
 
-/** When a timer fires, on the server’s own clock. */
-function timer(deadline: number): Field {
-  return [
-    'timer ends',
-    `at ${(deadline / 1000).toLocaleString('en', { maximumFractionDigits: 1 })} ms`,
-  ]
+/** A deadline is on the server’s own clock, which is not the run’s. So this tells the time that is left. */
+function timer(left: number): Field {
+  return ['timer ends', `in ${ms(Math.max(0, left))}`]
 }
 
 function logText(log: Log): string {

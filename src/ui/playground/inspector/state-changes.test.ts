@@ -31,3 +31,17 @@ it('a crash takes away what was only in memory, and nothing that is on the disk'
   for (const name of ['currentTerm', 'votedFor', 'log', 'snapshot', 'members'])
     expect(names).not.toContain(name)
 })
+
+it('a timer has the time left, also after a restart has reset its server’s clock', async () => {
+  const { ask, world, steps } = toldCluster(plainHeader)
+  await ask({ type: 'crash', server: s1, fault: null }, { type: 'advance', ms: 2000 })
+  await ask({ type: 'restart', server: s1 }, { type: 'advance', ms: 100 })
+  const { length } = steps
+  await ask({ type: 'timeout', server: s1, timer: 'election' })
+  const role = world().servers[s1]?.server?.raft.role
+  if (role?.type !== 'candidate') expect.unreachable()
+  const changes = steps.slice(length).flatMap(({ step, before }) => stateChanges(step, before))
+  expect(changes.find(({ name }) => name === 'timer ends')?.after).toBe(
+    `in ${Math.round(role.electionTimeout / 100) / 10} ms`,
+  )
+})
