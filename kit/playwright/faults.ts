@@ -18,7 +18,7 @@ export interface Fault extends AsyncDisposable {
 }
 
 export interface Faults {
-  /** Ends the servers' threads. `fault` damages their disks. Undoing it restarts them. */
+  /** Ends the servers' threads. `fault`, such as `{ type: 'erase' }`, damages their disks. Undoing it restarts them. */
   crash(who: Servers, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
   /** Suspends the servers, like a computer that sleeps. Messages to them wait. */
   freeze(who: Servers): Promise<Fault>

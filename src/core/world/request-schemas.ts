@@ -102,16 +102,16 @@ export const diskFaults = {
 } satisfies {
   readonly [Type in Exclude<DiskFault['type'], 'several'>]: v.GenericSchema<FaultOf<Type>>
 }
-const oneFault = v.variant(
-  'type',
-  Object.values(diskFaults),
-  `${Object.keys(diskFaults).join(', ')} or several`,
-)
+const faultWanted = ({ path }: v.VariantIssue) =>
+  path === undefined
+    ? 'an object such as { type: "erase" }'
+    : `${Object.keys(diskFaults).join(', ')} or several`
+const oneFault = v.variant('type', Object.values(diskFaults), faultWanted)
 const several = fields({
   type: v.literal('several'),
   faults: v.pipe(v.array(oneFault, 'a list of faults'), v.maxLength(8, 'at most 8 faults')),
 })
-const fault = v.optional(v.nullable(v.variant('type', [oneFault, several])), null)
+const fault = v.optional(v.nullable(v.variant('type', [oneFault, several], faultWanted)), null)
 
 const which = v.variant(
   'type',

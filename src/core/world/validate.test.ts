@@ -302,6 +302,17 @@ describe('a request that is wrong', () => {
     },
     { why: 'nothing', asked: null, sentence: 'A request is an object whose type says what to do.' },
     {
+      why: 'a word as a disk’s fault',
+      asked: { ...oneOfEach.crash, fault: 'erase' },
+      sentence: '“fault” must be an object such as { type: "erase" }, not erase.',
+    },
+    {
+      why: 'an unknown fault of a disk',
+      asked: { ...oneOfEach.crash, fault: { type: 'wipe' } },
+      sentence:
+        '“fault.type” must be loseEntries, loseVote, tearLast, flipBit, erase or several, not wipe.',
+    },
+    {
       why: 'a kind that is no text',
       asked: { type: 7 },
       sentence: 'A request is an object whose type says what to do.',
