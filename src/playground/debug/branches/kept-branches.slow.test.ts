@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 
 import { patiently } from '../../../core/lib/testing/patiently'
 import { serverId } from '../../../core/raft/index'
@@ -47,6 +47,9 @@ beforeEach(() => {
   kept = []
   openPage('first')
 })
+
+// A write that is still due would reach the store of a later test.
+afterEach(() => keeper.flush())
 
 const timeOut = () => debug.request({ type: 'timeout', server: s1, timer: 'election' })
 const keptNames = () => kept.map(({ name }) => name)
