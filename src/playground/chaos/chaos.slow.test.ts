@@ -1,64 +1,17 @@
 import { describe, expect, it } from 'vitest'
 
-import type { HistoryOperation } from '../../judge/linearizability/history'
-import { findWrongAnswers } from '../../judge/linearizability/wrong-answers'
-import type { ClusterEvent } from '../../runtime/cluster/cluster'
-import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { allRules, defaultRaftOptions, fromMs } from '../../core/raft/index'
 import { newWorld } from '../../core/world/new-world'
-import { nextEvents } from '../../core/world/next-events'
 import { plainHeader } from '../../core/world/testing/header'
-import type { Debugger } from '../debug/debugger'
-import { openDebugger } from '../debug/open-debugger'
 import { storyOf } from '../story/story'
-import type { ChaosProgress, ChaosState, ChaosStore } from './report'
+import { simulateChaos as simulate, usualChaos as usual } from '../testing/simulated-chaos'
 import { runChaos } from './run-chaos'
-import { chaosLink, chaosSettings, parseChaosLink, type ChaosSettings } from './settings'
+import { chaosLink, chaosSettings, parseChaosLink } from './settings'
 import { verdictOf, type Evidence } from './verdict'
 
 const empty = newWorld(plainHeader)
-const usual: ChaosSettings = { ...chaosSettings(empty, { seed: 1 }), servers: 5 }
 /** `CHAOS_SEEDS=10` runs ten. */
 const seeds = Array.from({ length: Number(process.env['CHAOS_SEEDS'] ?? 1) }, (_, i) => i + 1)
-
-/** Chaos on a simulated cluster that seems to run at a tenth of real time. With `history`, that is judged instead of the run's own. */
-async function simulate(
-  change: Partial<ChaosSettings>,
-  onTick?: (progress: ChaosProgress, cluster: Debugger, store: ChaosStore) => unknown,
-  history?: readonly HistoryOperation[],
-) {
-  const simulated = openSimulatedCluster(plainHeader)
-  const speeds: number[] = []
-  let world = empty
-  simulated.subscribe((event) => 'world' in event && (world = event.world))
-  const running = (event: ClusterEvent): ClusterEvent =>
-    'world' in event ? { ...event, world: { ...event.world, perMille: 100 } } : event
-  const cluster = openDebugger({
-    ...simulated,
-    subscribe: (listener) => simulated.subscribe((event) => listener(running(event))),
-    async request(request) {
-      if (request.type === 'setSpeed') speeds.push(request.speed)
-      return ['play', 'pause', 'setSpeed'].includes(request.type)
-        ? { type: 'accepted' }
-        : simulated.request(request)
-    },
-  })
-  let state: ChaosState = { report: null }
-  const store: ChaosStore = { getState: () => state, setState: (next) => (state = next) }
-  const result = await runChaos(cluster, { ...usual, ...change }, store, {
-    page: () => '',
-    check: async (operations) => findWrongAnswers(history ?? operations),
-    async tick() {
-      await simulated.request({ type: 'advance', ms: 15 })
-      // All that is due at once, which is much faster than `step`. One event may make another impossible.
-      for (const { at, blocked, request } of nextEvents(world))
-        if (blocked === null && at <= world.at) await simulated.request(request).catch(() => null)
-      const { report } = state
-      if (report !== null && 'phase' in report) await onTick?.(report, cluster, store)
-    },
-  })
-  return { result, world, speeds, cluster }
-}
 
 describe('a chaos run', () => {
   it.each(seeds)('passes with seed %i, after every kind of fault', async (seed) => {
