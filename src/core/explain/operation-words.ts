@@ -2,9 +2,9 @@ import type { ClientResult } from '../client/client'
 import { decodeCommand } from '../kv/command'
 import { definitionOf, withTexts, type Command, type Operation, type Reply } from '../kv/operation'
 import { spellingOf } from '../kv/spelling'
-import { asText, type Entry } from '../raft/index'
+import { asText, entryAt, lastIndex, logIndex, termAt, type Entry, type Log } from '../raft/index'
 import type { Settled } from '../world/applied'
-import { peerName, quoted } from './words'
+import { listed, peerName, quoted, shortened, shortOperation } from './words'
 
 /** An operation in words, with long keys and values shortened: `append 1 to x`. */
 export function describeOperation(operation: Operation): string {
@@ -26,6 +26,43 @@ export function describeEntry(entry: Entry): string {
   if (entry.type === 'configuration') return `configuration ${asText(entry.configuration)}`
   const command = decodeCommand(entry.command)
   return command === null ? 'unreadable command' : describeCommand(command)
+}
+
+/** A command as the subject or object of a sentence: `x=2`, `“append 1 to x”`. */
+export function commandName(operation: Operation): string {
+  return operation.type === 'put' ? shortOperation(operation) : inQuotes(operation)
+}
+
+/** `“append ‘a b’ to log”` */
+export function inQuotes(operation: Operation): string {
+  const inner = (text: string) =>
+    quoted(text) === shortened(text) ? shortened(text) : `‘${shortened(text)}’`
+  return `“${spellingOf(operation).describe(withTexts(operation, inner))}”`
+}
+
+/** A longer list ends with a count. */
+const mostNames = 3
+
+/** Entries as the story names them: `x=1 and x=2`. Only if none is a client's command, they are named by their indexes. */
+export function entryNames(log: Log, from: number, to = from): string {
+  const names = new Set<string>()
+  for (let index = Math.max(from, log.baseIndex); index <= Math.min(to, lastIndex(log)); index++) {
+    const entry = entryAt(log, logIndex(index))
+    const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
+    if (command?.type === 'operation') names.add(commandName(command.operation))
+  }
+  if (names.size > 0) return listed([...names], mostNames)
+  return from >= to ? `entry ${to}` : `entries ${from} to ${to}`
+}
+
+/** The names of the entries of `whole` that a log lacks, if it lacks the one at `to`. Later ones are left out. */
+export function missingNames(log: Log, whole: Log, to: number): string {
+  const lacks = (index: number) =>
+    index > Math.max(log.baseIndex, whole.baseIndex) &&
+    termAt(log, logIndex(index)) !== termAt(whole, logIndex(index))
+  let from = to
+  while (lacks(from - 1)) from--
+  return entryNames(whole, from, to)
 }
 
 /** The result of an operation: `x=7`, or the reason why it is not known. */

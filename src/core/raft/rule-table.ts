@@ -159,7 +159,7 @@ export const ruleWords = {
   ),
   answerWhenDurable: rule(
     'durability',
-    'A server sends a promise only after it is durable',
+    'A server answers only after its changes are on its disk',
     'Figure 2; thesis §3.8',
     'Durability',
   ),
@@ -227,14 +227,14 @@ export const ruleWords = {
   ),
   confirmByNewRounds: rule(
     'reads',
-    'A read is confirmed only by a round that began after it',
+    'A read is confirmed only by heartbeats sent after it',
     'thesis §6.4',
     'Linearizability',
   ),
   echoOnlyWithinTerm: later(
     rule(
       'reads',
-      'The refusal of a message from an older term confirms no round',
+      'The refusal of a message from an older term confirms no read',
       '§5.1; thesis §6.4',
       'Linearizability',
     ),

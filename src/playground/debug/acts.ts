@@ -39,7 +39,7 @@ export function withActs(
     fork: (audience) => cluster.fork().then(() => tell(audience)),
     continueBranch: (branch, audience) => cluster.continueBranch(branch).then(() => tell(audience)),
     replayWithout: (event, mistake, audience) =>
-      cluster.replayWithout(event, mistake).then(() => tell(audience)),
+      cluster.replayWithout(event, mistake, audience).then(() => tell(audience)),
     async move(to, finishesCommit, audience) {
       const { live } = cluster.state()
       await cluster.move(to, finishesCommit, audience)

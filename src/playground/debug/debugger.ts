@@ -270,6 +270,7 @@ export interface Debugger extends Cluster {
   /**
    * Forks before an event, and repeats everything that was done after it. What is no longer
    * possible is skipped and listed in the state's `report`. With a `mistake`, nothing is left out, and that is mended.
+   * For the screen, a fault is left out as in the proof of a cause.
    */
   replayWithout(event: number, mistake?: Mistake, audience?: Audience): Promise<void>
   /** The events of a branch from `from` to `to`, both included, as far as they are kept. */

@@ -1,8 +1,12 @@
 import type { ClientResult } from '../../core/client/client'
-import { describeOperation, describeResult } from '../../core/explain/operation-words'
-import { capital, count, listed, quoted, shortened, shortOperation } from '../../core/explain/words'
-import { definitionOf, withTexts, type Operation, type Reply } from '../../core/kv/operation'
-import { spellingOf } from '../../core/kv/spelling'
+import {
+  commandName,
+  describeOperation,
+  describeResult,
+  inQuotes,
+} from '../../core/explain/operation-words'
+import { capital, count, listed, quoted } from '../../core/explain/words'
+import { definitionOf, type Operation, type Reply } from '../../core/kv/operation'
 import { majority } from '../../core/raft/index'
 import { isStale } from './facts/causes'
 import { forwardOf, hasEntry, isRead, isWrite } from './facts/command-kinds'
@@ -41,18 +45,6 @@ export function fullName(command: Command): string {
     return `${describeOperation(operation)} (no. ${command.ordinal})`
   const isShort = ['put', 'get', 'delete'].includes(operation.type)
   return isShort ? describeOperation(operation) : inQuotes(operation)
-}
-
-/** A command as the subject or object of a sentence: `x=2`, `“append 1 to x”`. */
-export function commandName(operation: Operation): string {
-  return operation.type === 'put' ? shortOperation(operation) : inQuotes(operation)
-}
-
-/** `“append ‘a b’ to log”` */
-function inQuotes(operation: Operation): string {
-  const inner = (text: string) =>
-    quoted(text) === shortened(text) ? shortened(text) : `‘${shortened(text)}’`
-  return `“${spellingOf(operation).describe(withTexts(operation, inner))}”`
 }
 
 /** Whether a write has left the store as it was. */

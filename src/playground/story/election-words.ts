@@ -27,12 +27,16 @@ function electionWords(election: Election): StepWords {
   return { kind: 'election', ...words, sentence, whyEvent: whyEventOf(atMoment), ...votes, ...end }
 }
 
-/** A vote that has failed is explained by its last refusal. */
+/** A vote that has failed is explained by its last refusal, and a split one by the last voter that has chosen a rival. */
 function whyEventOf(election: Election): number {
   const { trail, end, event } = election
-  if (end?.type === 'won' || failedVoteOf(election).length === 0) return event
+  const losers = failedVoteOf(election)
+  if (end?.type === 'won' || losers.length === 0) return event
   const answers = trail.filter((fact) => fact.type === 'vote').filter((fact) => fact.event <= event)
-  return answers.findLast(({ news }) => 'ballot' in news && isRefusal(news.ballot))?.event ?? event
+  const lastOf = (test: (ballot: Ballot) => boolean) =>
+    answers.findLast(({ news }) => 'ballot' in news && test(news.ballot))?.event
+  const forRival = losers.length > 1 ? lastOf(({ type }) => type === 'voted') : undefined
+  return forRival ?? lastOf(isRefusal) ?? event
 }
 
 /** The candidates of the latest term that are not members, as a sentence before a space. A win is about the winner. */
@@ -298,14 +302,17 @@ export function failedTermsText(election: Election): string | null {
   const rivals = earlier.filter((each) => !each.isPreVote)
   const chosen = rivals.find((each) => hasMajority(each, isYes))
   const isKept = ({ type }: Ballot) => type === 'counted' || type === 'granted'
+  const crashText = ({ server }: Candidacy) =>
+    isUp(server, election) ? null : `${server} has crashed, and ${noWinner}.`
   if (yet === '' && chosen && !hasMajority(chosen, isKept))
-    return `A vote is lost, and ${noWinner}.`
+    return crashText(chosen) ?? `A vote is lost, and ${noWinner}.`
   if (yet === '' && isSplitVote(rivals)) return `The votes split, so ${noWinner}.`
   const refusal = refusalOf(earlier)
   const loser = earlier.length === 1 && chosen === undefined ? earlier[0] : undefined
   if (loser !== undefined && refusal !== null && isDecisive(loser, [refusal]))
     return `${loser.server} ${yet === '' ? 'does not win' : 'has not won'} term ${firstTerm}${yet}: ${refusal.text}.`
-  return `${capital(noWinner)}.${troubleText(election, firstTerm, firstTerm)}`
+  const trouble = troubleText(election, firstTerm, firstTerm)
+  return (loser && crashText(loser)) ?? `${capital(noWinner)}.${trouble}`
 }
 
 /** What the network has done to the elections of some terms, as a sentence after a space. */

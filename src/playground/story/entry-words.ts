@@ -1,10 +1,10 @@
 import { describeAdminRequest, describeRefusal } from '../../core/explain/member-words'
+import { commandName } from '../../core/explain/operation-words'
 import { capital, count, grouped, listed } from '../../core/explain/words'
 import { isJoint, members, stagingOf } from '../../core/raft/index'
 import { quorumText } from '../../core/world/quorum-texts'
 import type { Incident, MembersChange, Writes } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
-import { commandName } from './command-words'
 import { asVoters, contactText, doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 

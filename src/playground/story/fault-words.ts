@@ -1,4 +1,5 @@
 import { messageName } from '../../core/explain/messages'
+import { commandName } from '../../core/explain/operation-words'
 import { optionNames } from '../../core/explain/option-names'
 import { capital, count, listed, peerName } from '../../core/explain/words'
 import {
@@ -14,7 +15,6 @@ import type { Message } from '../../core/server/messages'
 import { sentIn } from '../../core/server/sent-command'
 import { singleFaultsOf } from '../../core/world/suffered-fault'
 import type { EpisodeOf } from './plot/episodes'
-import { commandName } from './command-words'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 

@@ -1,10 +1,11 @@
 import type { StoryStep } from './story-step'
-import type { MistakeMark } from './timeline/mark'
+import { brokenText, type MistakeMark, type Violation } from './timeline/mark'
 
 /** Tells a mistake in the step of its moment, or else in a step of its own. */
 export function withMistake(
   steps: readonly StoryStep[],
   { event, decision, reason, title: act }: MistakeMark,
+  violations: readonly Violation[],
 ): readonly StoryStep[] {
   const { length: place } = steps.filter((step) => step.event < event)
   const next = steps[place]
@@ -13,10 +14,12 @@ export function withMistake(
   if (next?.event === event) {
     // A violation has a stage only if it is joined with a step, whose title tells what the server does.
     const isOnlyViolation = next.kind === 'violation' && next.stage === undefined
+    const broken = violations.filter((each) => each.event === event).map((each) => each.invariant)
+    const outcomes = [next.leaderEnd, broken.length > 0 && `${brokenText(broken)}.`].filter(Boolean)
     const words = {
       title: isOnlyViolation ? `${title}; ${next.title}` : `${next.title} (the mistake is here)`,
       // The mistake comes first, because a narrow screen cuts a long sentence off.
-      sentence: `The mistake: ${decision} ${next.kind === 'violation' ? next.sentence : reason}`,
+      sentence: ['The mistake:', decision, ...outcomes, reason].join(' '),
     }
     const marks = { isMistake: true, isUnderWay: false, whyEvent: event }
     return steps.with(place, { ...next, ...words, ...marks, substeps })

@@ -895,6 +895,17 @@ settle`)
     )
   })
 
+  it.each(['', 'deliver RV S1>S2; deliver RV S1>S3; '])(
+    'a candidate’s crash, and not a lost vote, is why its term has no winner (%s)',
+    async (asked) => {
+      const lines = `cluster S1 S2 S3 S4 S5; timeout S1; ${asked}crash S1; settle; timeout S2; settle`
+      const story = await storyOfScenario(lines.replaceAll('; ', '\n'))
+      expect(sentences(story).at(-1)).toBe(
+        'S1 has crashed, and term 1 has no winner. S2 wins term 2 with 3 of 5 votes.',
+      )
+    },
+  )
+
   it('a sole voter has no plural', async () => {
     const story = await storyOfScenario('cluster S1\ntimeout S1\nsettle')
     expect(titles(story)).toHaveLength(1)

@@ -70,7 +70,10 @@ function stepsSoFar({ plot, violations, mistakes }: Sources): Story {
     const marks = step.kind === 'replacement' && { changesFrom: step.from }
     return { ...step, ...marks, from: earliest }
   })
-  const steps = mistakes.reduce<readonly StoryStep[]>(withMistake, told)
+  const steps = mistakes.reduce<readonly StoryStep[]>(
+    (marked, mistake) => withMistake(marked, mistake, violations),
+    told,
+  )
   stories.set(episodes, { violations, mistakes, steps })
   return steps
 }

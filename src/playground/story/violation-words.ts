@@ -1,6 +1,6 @@
+import { commandName } from '../../core/explain/operation-words'
 import type { Episode } from './plot/episodes'
 import { brokenText, type Violation } from './timeline/mark'
-import { commandName } from './command-words'
 import type { StepWords } from './story-step'
 
 /**
@@ -13,15 +13,15 @@ export function violationWords(
   maxLength: number,
 ): StepWords {
   const title = brokenText(violations.map(({ invariant }) => invariant))
-  const reasons = violations.flatMap((each) => reasonOf(each, episodes) ?? [])
+  const reasons = violations.flatMap((each) => violationReason(each, episodes) ?? [])
   const whole = [`${title}.`, ...reasons].join(' ')
   const sentence = whole.length <= maxLength ? whole : `${title}. ${reasons[0]}`
   return { kind: 'violation', title, sentence }
 }
 
 /** A checker knows a command only by its number. The story says which command that is, unless it has only counted it. */
-function reasonOf(
-  { detail, command }: Violation,
+export function violationReason(
+  { detail, command }: Pick<Violation, 'detail' | 'command'>,
   episodes: readonly Episode[],
 ): string | undefined {
   if (command === undefined) return detail

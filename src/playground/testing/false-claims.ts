@@ -1,3 +1,4 @@
+import { commandName } from '../../core/explain/operation-words'
 import { createCheckedFold } from '../../core/invariants/checked-fold'
 import {
   currentConfiguration,
@@ -19,7 +20,6 @@ import { isLinked } from '../../core/world/partition'
 import { configurationIn, logOf, placedOf, serversOf } from '../../core/world/queries'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
-import { commandName } from '../story/command-words'
 import { inDetail, storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline, withViolation } from '../story/timeline/timeline'

@@ -3,12 +3,13 @@ import { inSlices } from '../../../runtime/recording/in-slices'
 import { nextName } from '../branches/branch-names'
 import type { ClusterRuns } from '../branches/cluster-runs'
 import { addFork } from '../branches/open-branches'
-import type { Mistake } from '../debugger'
+import type { Audience, Mistake } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { eventOfDisks } from './act-in-past'
 import type { Travel } from './go-to'
 import { continueInBranch } from './pause-at'
 import { replayWithout } from './replay-without'
+import { isReplayableFault, replayWithoutFault } from './replay-without-fault'
 import { goToHit } from './run-until'
 
 /**
@@ -21,6 +22,7 @@ export async function forkWithout(
   travel: Travel,
   event: number,
   mistake?: Mistake,
+  audience: Audience = 'screen',
 ): Promise<void> {
   const { tree } = context
   await travel.ensurePaused()
@@ -30,9 +32,14 @@ export async function forkWithout(
   const before = await tree.worldAt(shown, event - 1)
   if ((await eventOfDisks(tree, shown, before)) !== null)
     throw new RequestError('The servers are still starting there. Choose a later event.')
+  const orders = { left, later, before, mistake, isStopped: context.isAborted }
+  const { timeline } = tree.branch(shown)
+  // A person must see what Why has said of that fault. Scripts rely on the recorded timers.
+  const isAsInWhy =
+    audience === 'screen' && mistake === undefined && isReplayableFault(orders, timeline)
   await context.work('Replaying', async (onProgress) => {
     const { records, report } = await inSlices(
-      replayWithout({ left, later, before, mistake, isStopped: context.isAborted }),
+      isAsInWhy ? replayWithoutFault(orders, timeline) : replayWithout(orders),
       (done) => onProgress(done, later.length),
     )
     const parent = { branch: shown, event: before.count }

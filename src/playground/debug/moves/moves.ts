@@ -91,9 +91,9 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
     fork: () => run(() => fork(context, travel)),
     continueBranch: (branch) =>
       run(() => continueInBranch(context, runs, context.tree.last(branch))),
-    replayWithout: (event, mistake) =>
+    replayWithout: (...given) =>
       run(async () =>
-        (await import('./fork-without')).forkWithout(context, runs, travel, event, mistake),
+        (await import('./fork-without')).forkWithout(context, runs, travel, ...given),
       ),
     async requestInPast(request, audience) {
       const { answer } = await run(async () => {

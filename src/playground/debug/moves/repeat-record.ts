@@ -233,6 +233,16 @@ export function stepOf(
   return { type: 'step', server: id, incarnation, n, at, now: ownTime(clock, at), inputs }
 }
 
+/** The crash of a server whose write has failed only in this run, and not in the `first` one. */
+export function crashAfterFailure(
+  { id, incarnation, server, failure }: ServerSlot,
+  first: World,
+  at: Micros,
+): WorldRecord | null {
+  if (server === null || failure === null || first.servers[id]?.failure != null) return null
+  return { type: 'crash', server: id, incarnation, lastN: server.n, at, failure, fault: null }
+}
+
 function repeatClientInputs(
   again: Repetition,
   { inputs }: ClientStepReport,

@@ -12,7 +12,14 @@ import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
 import type { Mistake, ReplayReport } from '../debugger'
-import { clientStepOf, deliver, repeatRecord, stepOf, type Repetition } from './repeat-record'
+import {
+  clientStepOf,
+  crashAfterFailure,
+  deliver,
+  repeatRecord,
+  stepOf,
+  type Repetition,
+} from './repeat-record'
 import { requestWords } from './request-words'
 
 export interface ReplayOrders {
@@ -121,13 +128,12 @@ function insteadText({ rule }: Mistake, without: string, mended: readonly Record
 /** The end of a write, or the crash after a failed one, for which the first run has no record. */
 function aftermath(world: World, { applied }: RecordedStep, at: Micros): WorldRecord | null {
   for (const slot of Object.values(world.servers)) {
-    const { id, incarnation, status, server, failure } = slot
-    const was = applied.world.servers[id]
-    if (server === null || (failure !== null && was?.failure != null)) continue
-    if (failure !== null)
-      return { type: 'crash', server: id, incarnation, lastN: server.n, at, failure, fault: null }
+    const { id, status, server, failure } = slot
+    const crash = crashAfterFailure(slot, applied.world, at)
+    if (crash !== null) return crash
+    if (server === null || failure !== null) continue
     const isHeld = status === 'frozen' || world.disk === 'hand'
-    if (server.writing !== null && was?.server?.writing == null && !isHeld)
+    if (server.writing !== null && applied.world.servers[id]?.server?.writing == null && !isHeld)
       return stepOf(slot, at, [])
   }
   return null

@@ -158,6 +158,17 @@ it('a rule that is off is no mistake if the symptom does not depend on it', asyn
   expect(links.at(-1)?.mistake?.rule).toBeNull()
 })
 
+it('a lying disk leads to a win through its server’s vote', async () => {
+  const written = 'cluster S1 S2 S3 S4 S5; timeout S1; settle; part S1,S2,S3|S4,S5; put A x=1 @S1'
+  const lost = 'settle; crash S2 erase; restart S2; crash S1; crash S3; heal; timeout S4; settle'
+  const cluster = await ran(`${written}; ${lost}`.replaceAll('; ', '\n'))
+  expect(await eventsOf(cluster, await chainOfSymptom(cluster, 'Leader Completeness'))).toEqual([
+    expect.stringContaining('S4 becameLeader'),
+    expect.stringContaining('S2 voteGranted(S4)'),
+    'S2 crash',
+  ])
+})
+
 it('the chain of a win ends at the crash before it, and has no mistake', async () => {
   const cluster = await ran(`${elected}settle\ncrash S1\ntimeout S2\nsettle`)
   const branch = shownBranch(cluster.state())
@@ -256,6 +267,7 @@ describe('the story marks a mistake', () => {
       const marked = steps.filter(({ isMistake }) => isMistake === true)
       expect(marked).toMatchObject([{ event, sentence: expect.stringContaining('mistake') }])
       expect(marked[0]?.sentence).toContain(links.at(-1)?.sentence)
+      expect(marked[0]?.sentence).toContain(ruleWords[rule].text)
       const events = steps.map((step) => step.event)
       expect(events).toEqual([...new Set(events)].toSorted((a, b) => a - b))
     }
@@ -345,6 +357,23 @@ it('the chain of a write that is sent once and never answered has its leader’s
 it('the chain of a split vote begins with a refusal, which names the rival', async () => {
   const [first] = await chainIn('mixed-faults', 'The votes split in term 8')
   expect(first).toContain('voteRefused')
+})
+
+it('a split vote is explained by a vote for the rival, although a refusal for the log came later', async () => {
+  const cluster = await ran(`cluster S1 S2 S3 S4 S5
+node S1 term=1
+node S2 term=1
+node S5 term=1 log=1
+ready
+timeout S1
+timeout S2
+deliver RV S1>S3
+deliver RV S2>S4
+settle`)
+  const branch = shownBranch(cluster.state())
+  const split = storyOf(branch.timeline).findLast(({ title }) => title.includes('votes split'))
+  const [first] = await chainOf(cluster, branch, split?.whyEvent ?? expect.unreachable(), null)
+  expect(first?.sentence).toMatch(/voted for S\d/u)
 })
 
 it('a link says once that a server refuses several tries of a read', async () => {

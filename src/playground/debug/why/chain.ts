@@ -3,7 +3,8 @@ import type { Branch, Debugger, Mistake } from '../debugger'
 import { linkWords, type LinkWords } from './link-words'
 import { findMistake, type Symptom } from './mistake'
 import { mistakeWords, type MistakeWords } from './mistake-words'
-import { pathFrom, provedPath } from './path'
+import { pathFrom, provedPath, unprovedPath, type PathStep } from './path'
+import { pathToMistake } from './path-to-mistake'
 
 /** One recorded decision on the way from an effect back to its cause. */
 export interface Link extends LinkWords {
@@ -31,31 +32,39 @@ export async function chainOf(
   symptom: Symptom | null,
   { onSlice, subject }: { onSlice?: () => void; subject?: string | undefined } = {},
 ): Promise<readonly Link[]> {
-  const stepAt = async (at: number) => (await cluster.events(at, at, id))[0]
   const start = Math.max(earliest, event - searchedEvents)
+  let path: readonly PathStep[] = pathFrom(timeline, event, subject).filter(
+    (each) => each.event > earliest,
+  )
   let mistake: Mistake | null = null
-  if (symptom !== null) {
-    const [first, steps] = [
-      await cluster.worldAt(start, id),
-      await cluster.events(start + 1, event, id),
-    ]
-    mistake = await inSlices(findMistake({ first, steps, symptom }), onSlice)
+  try {
+    const evidence = symptom && {
+      symptom,
+      first: await cluster.worldAt(start, id),
+      steps: await cluster.events(start + 1, event, id),
+    }
+    mistake = evidence && (await inSlices(findMistake(evidence), onSlice))
+    const after = mistake?.event ?? earliest
+    path = path.filter((each) => each.event > after)
+    const trial = { cluster, branch: { id, timeline }, start: Math.max(start, after) + 1, onSlice }
+    const toMistake = evidence && mistake && (await pathToMistake(trial, evidence.steps, mistake))
+    path = toMistake ?? (await provedPath(trial, path, mistake !== null))
+  } catch {
+    // If the caller has ended the search, this throws again.
+    onSlice?.()
+    path = unprovedPath(path)
   }
-  const from = (mistake?.event ?? earliest) + 1
-  const trial = { cluster, branch: { id, timeline }, start: Math.max(start + 1, from), onSlice }
-  const path = pathFrom(timeline, event, subject).filter((each) => each.event >= from)
-  const { events: later, notes } = await provedPath(trial, path, mistake !== null)
-  // A long chain keeps its end, which is the cause.
-  const all = mistake === null ? later : [...later, mistake.event]
-  const events = all.length > maxLinks ? all.toSpliced(maxLinks - 1, all.length - maxLinks) : all
+  // A long chain keeps its first two links, and its end, which has the cause and the effect that was proved.
+  const all: readonly PathStep[] = mistake === null ? path : [...path, { event: mistake.event }]
+  const kept = all.length > maxLinks ? all.toSpliced(2, all.length - maxLinks) : all
   const links: Link[] = []
-  for (const at of events) {
-    const step = await stepAt(at)
+  for (const { event: at, proof } of kept) {
+    const [step] = await cluster.events(at, at, id)
     if (step === undefined) break
     if (at === mistake?.event) {
       const words = mistakeWords(mistake, await cluster.worldAt(at - 1, id), step)
       links.push({ event: at, sentence: words.decision, mistake: { ...mistake, ...words } })
-    } else links.push({ event: at, ...linkWords(step, timeline), proof: notes.get(at) })
+    } else links.push({ event: at, ...linkWords(step, timeline), proof })
   }
   return links
 }

@@ -1,17 +1,17 @@
+import { commandName, entryNames, missingNames } from '../../../core/explain/operation-words'
 import type { DecisionOf } from '../../../core/explain/phrase'
 import { allSentencesOf, sentenceText } from '../../../core/explain/sentences'
 import { count, listed, peerName } from '../../../core/explain/words'
-import { logIndex, obeysAll, termAt, type Log, type RaftNode } from '../../../core/raft/index'
+import { obeysAll, termAt, type Log, type RaftNode } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/server'
 import { logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import { commandName } from '../../story/command-words'
 import type { Fact } from '../../story/facts/fact'
+import { changeOf } from '../../story/facts/faults'
 import { storyOf } from '../../story/story'
 import { factsAt } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
-import { entryNames } from './entry-names'
 
 export interface LinkWords {
   readonly sentence: string
@@ -31,7 +31,10 @@ export function linkWords(step: RecordedStep, timeline: Timeline): LinkWords {
   const win = applied.decisions.find((each) => each.type === 'becameLeader')
   const missing = win !== undefined && isBroken ? missingIn(raft.log, applied.world) : null
   if (win !== undefined && missing !== null)
-    return { sentence: `${raft.id} ${winWords(win)}, and leads without ${missing}.`, explains }
+    return {
+      sentence: `${raft.id} ${winWords(win)}, and leads without the committed ${missing}.`,
+      explains,
+    }
   const receivers = [...new Set(applied.sent.map(({ to }) => peerName(to)))]
   if (
     applied.decisions[0]?.type === 'stored' &&
@@ -39,7 +42,7 @@ export function linkWords(step: RecordedStep, timeline: Timeline): LinkWords {
     receivers.length > 0
   )
     return {
-      sentence: `${raft.id} finishes a disk write, and sends what has waited for it to ${listed(receivers)}.`,
+      sentence: `${raft.id} finishes a disk write, and sends the messages that have waited for it to ${listed(receivers)}.`,
     }
   const facts = factsAt(timeline.plot, event)
   const told = applied.decisions.filter((each) => !isImplied(each, applied.decisions))
@@ -51,7 +54,11 @@ export function linkWords(step: RecordedStep, timeline: Timeline): LinkWords {
     if (words !== null) return `${raft.id} ${words}.`
     return textsOf({ ...step, applied: { ...applied, decisions: [decision] } })
   })
-  return { sentence: [...new Set(texts.length > 0 ? texts : textsOf(step))].join(' ') }
+  const sentences = [...new Set(texts.length > 0 ? texts : textsOf(step))]
+  // The next link explains this, and not the timeout.
+  if (facts.some(({ type }) => type === 'stuck'))
+    sentences.push('It reaches too few voters to win.')
+  return { sentence: sentences.join(' ') }
 }
 
 function textsOf(step: RecordedStep): readonly string[] {
@@ -64,7 +71,13 @@ function recordSentence(step: RecordedStep, timeline: Timeline): string {
     ({ kind, from, event, isMistake = false }) =>
       kind === 'fault' && from === event && event === step.event && !isMistake,
   )
-  if (fault !== undefined) return `${fault.title}.`
+  // The record of a partition or of a link's rule is as short, and has both the loss and the delay.
+  const isRecordPlain = factsAt(timeline.plot, step.event).some(
+    (fact) =>
+      fact.type === 'links' &&
+      (fact.sides.length > 0 || changeOf(fact.before, fact.after) === 'rule'),
+  )
+  if (fault !== undefined && !isRecordPlain) return `${fault.title}.`
   const texts = [...textsOf(step)]
   const details = factsAt(timeline.plot, step.event).flatMap((fact) =>
     fact.type === 'detail' ? fact.detail.type : [],
@@ -84,6 +97,7 @@ const impliedBy: Partial<Record<DecisionType, readonly DecisionType[]>> = {
   commitLearned: ['appended', 'truncated'],
   proposed: ['becameLeader', 'configurationTaken'],
   configurationTaken: ['snapshotInstalled'],
+  answerIgnored: ['becameFollower'],
   readNoted: ['readConfirmed'],
   readRefused: ['clientRefused'],
   proposalRefused: ['clientRefused'],
@@ -109,9 +123,10 @@ function isImplied(decision: ServerDecision, all: readonly ServerDecision[]): bo
 /** Null if the decision's own sentence is as plain as the story's. */
 function decisionWords(
   decision: ServerDecision,
-  { log, rules }: RaftNode,
+  raft: RaftNode,
   all: readonly ServerDecision[],
 ): string | null {
+  const { log, rules } = raft
   switch (decision.type) {
     case 'becameCandidate': {
       const begins = `begins term ${decision.term}`
@@ -131,10 +146,8 @@ function decisionWords(
         ? null
         : `stores ${entryNames(log, lastIndex - added + 1, lastIndex)} from ${from}`
     }
-    case 'committed': {
-      const { fromIndex, toIndex, stored, voters } = decision
-      return `commits ${entryNames(log, fromIndex, toIndex)}, counting copies on ${stored} of ${voters} servers`
-    }
+    case 'committed':
+      return commitWords(decision, raft)
     case 'commitLearned':
       return `learns of the commit of ${entryNames(log, decision.fromIndex, decision.toIndex)}`
     case 'applied':
@@ -159,6 +172,18 @@ function replacementWords(facts: readonly Fact[]): string | null {
   return `${fact.isDeleted ? 'deletes' : 'replaces'} ${names}`
 }
 
+/** A leader counts only copies of an entry of its own term (§5.4.2), unless that rule is off. */
+function commitWords(
+  { fromIndex, toIndex, stored, voters }: DecisionOf<'committed'>,
+  { log, currentTerm }: RaftNode,
+): string {
+  const names = entryNames(log, fromIndex, toIndex)
+  const servers = `${stored} of ${voters} servers`
+  return termAt(log, toIndex) === currentTerm && termAt(log, fromIndex) !== currentTerm
+    ? `has an entry of its own term on ${servers}, which commits ${names}`
+    : `commits ${names}, counting copies on ${servers}`
+}
+
 function winWords({ term, votes, voters }: DecisionOf<'becameLeader'>): string {
   return `wins term ${term} with ${votes} of ${voters} votes`
 }
@@ -176,12 +201,7 @@ function missingIn(log: Log, { servers, committed }: World): string | null {
   const whole = Object.values(servers)
     .map(logOf)
     .find((each) => termAt(each, committed.index) === committed.term)
-  if (whole === undefined) return null
-  const lacks = (index: number) =>
-    index > Math.max(log.baseIndex, whole.baseIndex) &&
-    termAt(log, logIndex(index)) !== termAt(whole, logIndex(index))
-  if (!lacks(committed.index)) return null
-  let from: number = committed.index
-  while (lacks(from - 1)) from--
-  return entryNames(whole, from, committed.index)
+  const isMissing =
+    committed.index > log.baseIndex && termAt(log, committed.index) !== committed.term
+  return whole !== undefined && isMissing ? missingNames(log, whole, committed.index) : null
 }

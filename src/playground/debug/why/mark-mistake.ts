@@ -4,22 +4,35 @@ import type { Symptom } from './mistake'
 
 type Chain = Promise<readonly Link[]>
 
-/** For each debugger, the chains of symptoms by a branch's version and event, because a search can take seconds. */
-const chainCaches = new WeakMap<Debugger, Map<string, Chain>>()
+interface Search {
+  readonly chain: Chain
+  /** The signal of each caller that has asked for the chain. */
+  readonly signals: (AbortSignal | undefined)[]
+}
+
+/** For each debugger, the searches by a branch's version and event, because one can take seconds. */
+const searchCaches = new WeakMap<Debugger, Map<string, Search>>()
 
 /**
  * The chain of a symptom in the shown branch. Its mistake is marked in that branch's story. Rejects if the user goes to
- * another branch, or this one is rewound, before the search has ended.
+ * another branch, this one is rewound, or all callers have aborted, before the search has ended.
  */
 export function markMistake(
   cluster: Debugger,
   branch: Branch,
   event: number,
   symptom: Symptom,
+  signal?: AbortSignal,
 ): Chain {
-  const chains = chainCaches.get(cluster) ?? new Map<string, Chain>()
-  chainCaches.set(cluster, chains)
+  const searches = searchCaches.get(cluster) ?? new Map<string, Search>()
+  searchCaches.set(cluster, searches)
   const key = `${versionOf(branch)} ${event}`
+  const known = searches.get(key)
+  if (known !== undefined) {
+    known.signals.push(signal)
+    return known.chain
+  }
+  const signals = [signal]
 
   function stopIfLeft(): void {
     const { branches, shown } = cluster.state()
@@ -27,6 +40,7 @@ export function markMistake(
       (each) => each.id === shown && versionOf(each) === versionOf(branch),
     )
     if (!isShown) throw new Error('Another branch is shown.')
+    if (signals.every((each) => each?.aborted)) throw new Error('The chain is no longer wanted.')
   }
 
   async function search(): Chain {
@@ -36,12 +50,12 @@ export function markMistake(
       if (mistake !== undefined) cluster.markMistake(branch.id, { ...mistake, symptomAt: event })
       return links
     } catch (error) {
-      chains.delete(key)
+      searches.delete(key)
       throw error
     }
   }
 
-  const chain = chains.get(key) ?? search()
-  chains.set(key, chain)
+  const chain = search()
+  searches.set(key, { chain, signals })
   return chain
 }

@@ -1,5 +1,6 @@
 import { describeConfiguration } from '../../../core/explain/member-words'
-import type { MessageOf } from '../../../core/explain/messages'
+import { messageName, type MessageOf } from '../../../core/explain/messages'
+import { entryNames } from '../../../core/explain/operation-words'
 import type { DecisionOf } from '../../../core/explain/phrase'
 import { allSentencesOf } from '../../../core/explain/sentences'
 import { peerName } from '../../../core/explain/words'
@@ -18,7 +19,6 @@ import { currentTermOf, leadersOf, logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Mistake } from '../debugger'
-import { entryNames } from './entry-names'
 import { withRule } from './mistake'
 
 export interface MistakeWords {
@@ -28,6 +28,8 @@ export interface MistakeWords {
   readonly decision: string
   /** The rule that is off, or what Raft assumes of a disk. */
   readonly reason: string
+  /** The broken rule whose reason `decision` gives, if it breaks at the mistake's own event. */
+  readonly explains?: string | undefined
 }
 
 /** Tells a mistake. `before` is the world before its event. */
@@ -43,12 +45,26 @@ export function mistakeWords(mistake: Mistake, before: World, step: RecordedStep
     }
   }
   const scene = sceneOf(mistake, before, step)
-  const [act, flaw, duty] = (scene && lapses[rule]?.(scene)) ?? unseenLapse
+  const lapse = scene && lapses[rule]?.(scene)
+  const [act, flaw, duty] = lapse ?? unseenLapse
   return {
     title: `${server} ${act}`,
     decision: `${server} ${act}${flaw}; it should have ${duty}.`,
     reason: `This rule is off: “${ruleWords[rule].text}” (${ruleWords[rule].section}).`,
+    explains: lapse && explainedBy[rule],
   }
+}
+
+const explainedBy: Partial<Record<RuleName, string>> = {
+  oneVotePerTerm: 'Terms and Votes',
+  keepVoteWithinTerm: 'Terms and Votes',
+  rememberVote: 'Terms and Votes',
+  rememberTerm: 'Terms and Votes',
+  majorityCommits: 'Durability',
+  countOwnCopyWhenDurable: 'Durability',
+  answerWhenDurable: 'Durability',
+  matchOnlyGrows: 'Monotonic Indexes',
+  executeOnce: 'Exactly Once',
 }
 
 /** The parts of "S2 votes for S3" ", although it has voted for S1" "; it should have" "refused". */
@@ -127,25 +143,29 @@ const elections = {
   },
   compareLastTermFirst({ did }) {
     const [vote, refusal] = [did('voteGranted'), did('voteRefused')]
-    const duty = 'compared the last terms before the lengths'
-    if (vote === undefined)
+    if (vote === undefined) {
+      const duty = 'seen that this log is newer, because it ends in a later term'
       return refusal && [`refuses ${refusal.to}`, ' for its shorter log', duty]
-    const flaw = `, whose log is long enough but ${endsEarlier(vote.theirs, vote.mine)}`
-    return [`votes for ${vote.to}`, flaw, duty]
+    }
+    return [
+      `votes for ${vote.to}`,
+      ` by log length alone`,
+      `refused, because ${vote.to}’s log ${endsEarlier(vote.theirs, vote.mine)}`,
+    ]
   },
   stepDownOnHigherTerm: ({ raft, was }) => [
     was.server?.raft.role.type === 'leader' ? 'goes on leading' : 'goes on asking for votes',
-    `, although it hears of the later term ${raft.currentTerm}`,
+    ` in term ${raft.currentTerm}, although it has only heard of that term from another server`,
     'become a follower',
   ],
   keepVoteWithinTerm: ({ raft }) => [
     'forgets its vote',
-    ` when it gives up its candidacy in term ${raft.currentTerm}`,
-    'kept the vote until the term ends',
+    ` of term ${raft.currentTerm} when it accepts the leader of that term`,
+    'kept the vote, so that it cannot vote twice',
   ],
   countOwnTermsVotesOnly({ would, raft }) {
     const vote = would('voteIgnored')
-    const flaw = ` of term ${vote?.term} in term ${raft.currentTerm}`
+    const flaw = ` of term ${vote?.term} for the election of term ${raft.currentTerm}`
     return vote && [`counts ${vote.from}’s old vote`, flaw, 'ignored it']
   },
   majorityElects({ did }) {
@@ -157,22 +177,24 @@ const elections = {
 } satisfies Partial<Lapses>
 
 function endsEarlier(theirs: Position, mine: Position): string {
-  return `ends in term ${theirs.term}, not ${mine.term}`
+  return `ends in term ${theirs.term} and its own in term ${mine.term}`
 }
 
 const replication = {
-  refuseOlderTerms({ step, raft }) {
+  refuseOlderTerms({ step, raft, did, was }) {
     const old = step.applied.taken
       .map(({ message }) => message)
       .find((message) => 'term' in message && message.term < raft.currentTerm)
     if (old === undefined || !('term' in old)) return undefined
-    const flaw = ` of term ${old.term}, although it is in term ${raft.currentTerm}`
-    return [`accepts ${old.from}’s old message`, flaw, 'refused it']
+    const cut = did('truncated')
+    const loss = cut ? ` and loses ${entryNames(logOf(was), cut.fromIndex, cut.toIndex)}` : ''
+    const flaw = ` of term ${old.term}${loss}, although it is in term ${raft.currentTerm}`
+    return [`accepts ${old.from}’s old message`, flaw, 'refused the message']
   },
   checkPreviousEntry({ would }) {
     const { from, because } = would('appendRefused') ?? {}
     if (because?.type !== 'termDiffers') return undefined
-    const flaw = `, although their logs differ just before it, at index ${because.prevLogIndex}`
+    const flaw = `, although their logs differ at index ${because.prevLogIndex}, the message’s prevLogIndex`
     return [`accepts ${from}’s message`, flaw, 'refused it']
   },
   truncateOnlyOnConflict({ did, was }) {
@@ -211,16 +233,26 @@ const replication = {
       ` with copies on only ${stored} of ${voters} servers`,
       'waited for a majority',
     ]),
-  matchOnlyGrows({ did, was, raft }) {
-    const answer = did('matchAdvanced')
+  matchOnlyGrows({ would, was, raft }) {
+    const late = would('answerIgnored')?.from
     const commitIndex = was.server?.raft.commitIndex ?? 0
     if (raft.commitIndex < commitIndex) {
-      const cause = answer === undefined ? '' : ` after an answer from ${answer.follower}`
-      const flaw = ` from ${commitIndex} to ${raft.commitIndex}${cause}`
-      return ['lowers its commitIndex', flaw, 'let it only grow']
+      const why =
+        late === undefined
+          ? 'it now counts too few copies'
+          : `a late answer from ${late} acknowledges fewer entries`
+      return [
+        `takes back the commit of ${entryNames(raft.log, raft.commitIndex + 1, commitIndex)}`,
+        `, because ${why}`,
+        'kept its commitIndex',
+      ]
     }
-    const flaw = ` to ${answer?.matchIndex} after a late answer`
-    return answer && [`lowers ${answer.follower}’s matchIndex`, flaw, 'ignored that answer']
+    if (late === undefined) return undefined
+    return [
+      `lowers ${late}’s matchIndex`,
+      ', because a late answer acknowledges fewer entries',
+      'ignored that answer, and trusted the newer one',
+    ]
   },
 } satisfies Partial<Lapses>
 
@@ -239,10 +271,22 @@ const durability = {
       ', counting its own copy that is not on its disk yet',
       'waited for its disk',
     ]),
-  answerWhenDurable({ step }) {
+  answerWhenDurable({ did, step, raft }) {
+    const duty = 'waited for its disk'
+    const [vote, append] = [did('voteGranted'), did('appended')]
+    if (vote?.isPreVote === false)
+      return [`sends ${vote.to} its vote`, ' before the vote is on its disk', duty]
+    if (append !== undefined && append.added > 0) {
+      const names = entryNames(raft.log, append.lastIndex - append.added + 1, append.lastIndex)
+      return [
+        `tells ${append.from} that it has stored ${names}`,
+        ' before its disk has finished the write',
+        duty,
+      ]
+    }
     const [first] = [...step.applied.sent, ...step.applied.lost]
-    const act = `sends ${peerName(first?.to ?? 'others')} a promise`
-    return [act, ' that is not on its disk yet', 'waited for its disk']
+    const act = first && `sends ${peerName(first.to)} its ${messageName(first.message)}`
+    return [act ?? 'answers', ' before its last change is on its disk', duty]
   },
   // A write that was in progress at the crash may have reached the disk.
   rememberVote({ was, step }) {
@@ -278,7 +322,11 @@ const snapshots = {
   snapshotCarriesSessions({ did }) {
     const from = did('snapshotInstalled')?.from
     const act = from === undefined ? 'loads its own snapshot' : `installs ${from}’s snapshot`
-    return [act, ' without the clients’ sessions', 'restored them with the values']
+    return [
+      act,
+      ' without the clients’ sessions',
+      'restored them, to tell new commands from retries',
+    ]
   },
   snapshotCarriesConfiguration: (scene) =>
     installLapse(
@@ -300,27 +348,27 @@ const reads = {
     'had a majority confirm that it still leads',
   ],
   readAfterOwnTermCommit: ({ raft }) => [
-    'trusts its commitIndex for a read',
-    `, although it has committed nothing in its term ${raft.currentTerm}`,
-    'held the read until it has',
+    'trusts its commitIndex for a read too early',
+    '',
+    `held the read until it has committed an entry of its own term ${raft.currentTerm}`,
   ],
   confirmByNewRounds: () => [
-    'takes an old answer as proof that it leads',
-    '',
-    'counted only answers to heartbeats that it sent after the read arrived',
+    'trusts the answer to an old heartbeat',
+    ' as proof that it still leads',
+    'counted only answers to heartbeats sent after the read',
   ],
   echoOnlyWithinTerm({ would }) {
     const from = would('answerIgnored')?.from
     if (from === undefined)
       return [
         'refuses a message of an earlier term',
-        ', but confirms its round',
-        'confirmed no round',
+        ' in a way that the leader can mistake for an answer to a new heartbeat',
+        'made clear that it refuses an old message',
       ]
     return [
-      `takes ${from}’s refusal as proof that it leads`,
-      `, although ${from} refused a message of an earlier term`,
-      'ignored the refusal',
+      `trusts ${from}’s answer to a message of an earlier term`,
+      ' as fresh proof that it still leads',
+      'ignored that answer',
     ]
   },
   readWhenApplied({ did, step, raft }) {
@@ -354,13 +402,18 @@ const members = {
     if (denial !== undefined)
       return [`ignores that ${denial.follower} has lost entries`, '', 'stopped counting them']
     const answer = would('answerIgnored')
-    const flaw = ` from before ${answer?.from} was added again or lost entries`
-    return answer && [`counts ${answer.from}’s old answer`, flaw, 'ignored it']
+    if (answer === undefined) return undefined
+    const { from } = answer
+    return [
+      `trusts an old answer about ${from}’s log`,
+      `, although ${from} has since been removed and added again, or has lost entries`,
+      'ignored it',
+    ]
   },
   changeAfterOwnTermCommit: ({ raft }) => [
-    'changes the members',
-    `, although it has committed nothing in its term ${raft.currentTerm}`,
-    'refused until it has',
+    'changes the members too early',
+    '',
+    `refused until it has committed an entry of its own term ${raft.currentTerm}`,
   ],
   oneChangeAtATime: () => [
     'changes the members again',
@@ -379,8 +432,8 @@ const members = {
   ],
   rollBackConfiguration: ({ raft }) => [
     'keeps the changed members',
-    ` ${membersOf(raft)}, although their entry is replaced`,
-    'gone back to the members before them',
+    ` ${membersOf(raft)}, although that change is gone from its log`,
+    'gone back to the earlier members',
   ],
 } satisfies Partial<Lapses>
 
@@ -401,7 +454,7 @@ const clients = {
   },
   answerOwnEntry: () => [
     'answers a client with another entry’s result',
-    ', because that entry has taken the index of the client’s own',
+    ', because that entry has replaced the client’s own',
     'left the client to try again',
   ],
 } satisfies Partial<Lapses>

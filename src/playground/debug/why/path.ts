@@ -1,91 +1,95 @@
 import { isYes } from '../../story/election-words'
 import type { Fact } from '../../story/facts/fact'
+import { isIntervention } from '../../story/facts/faults'
 import { factsAt } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
-import {
-  decidingCause,
-  isFault,
-  isTooFarBack,
-  isTrouble,
-  isWin,
-  needsRow,
-  provedCause,
-  type Trial,
-} from './proof'
+import { decidingCause, happensAnyway, isTooFarBack, isTrouble, isWin, provedCause } from './proof'
+import { causeProof, decisionProof, notes } from './proof-words'
+import type { Trial } from './suspects'
 
-/** An event on the way back from an effect, with its main fact. A message that is lost has none. */
-interface PathStep {
+/** An event on the way back from an effect, with its main fact. A lost message and a proved cause have none. */
+export interface PathStep {
   readonly event: number
-  readonly fact: Fact | undefined
+  readonly fact?: Fact | undefined
+  /** Instead of a fact, the fault or act that the story takes for the cause. */
+  readonly act?: Fact
+  /** What the replays have shown about it. */
+  readonly proof?: string
 }
-
-interface ProvedPath {
-  /** The latest first. */
-  readonly events: readonly number[]
-  /** What the replays have shown about some of them. */
-  readonly notes: ReadonlyMap<number, string>
-}
-
-const startedNote = 'Without it, a replay does not get there.'
-const timerNote = 'Without it, that timer would not have run out.'
-const winNote = 'Without it, nobody wins in a replay.'
-const voteNote = 'Without it, a replay gives that vote.'
-const unprovedNote = 'It is too long ago for a replay, so this is not proved.'
-const unexplainedNote = 'No recent fault explains this alone.'
 
 /**
- * Replaces the suspect at a path's end by the fault that a replay proves. If another has decided the election, both are
- * named, and the votes between them are left out. If `hasMistake`, the chain goes on, and needs no fault of its own.
+ * Replaces the fault or act at a path's end by the one that a replay proves. If another has decided the outcome, both are
+ * named, and the votes between them are left out. If `hasMistake`, the chain goes on, and needs no cause of its own.
  */
 export async function provedPath(
   trial: Trial,
   path: readonly PathStep[],
   hasMistake: boolean,
-): Promise<ProvedPath> {
-  const end = path.length > 1 ? path.at(-1) : undefined
-  const suspect = end?.fact !== undefined && isFault(end.fact) ? end.fact : undefined
-  const effects = suspect === undefined ? path : path.slice(0, -1)
-  const [outcome, first] = [effects[0]?.fact, effects.at(-1)?.fact]
-  const events = effects.map(({ event }) => event)
-  const notes = new Map<number, string>()
-  if (first === undefined || isFault(first)) return { events, notes }
-  const needsCause = suspect !== undefined || (!hasMistake && isTrouble(first))
-  const start = needsCause ? await startOf(trial, first, suspect) : undefined
-  const started = start?.event
-  if (start !== undefined) notes.set(start.event, start.note)
-  else if (suspect !== undefined && !hasMistake) notes.set(first.event, unexplainedNote)
-  const isElection = outcome !== undefined && outcome !== first && !hasMistake
-  const decided = isElection ? await decidingCause(trial, outcome, started) : undefined
-  if (decided !== undefined) notes.set(decided, isWin(outcome ?? first) ? winNote : voteNote)
-  const kept = decided === undefined ? events : [events[0], first.event]
-  const all = [...kept, started, decided].filter((event) => event !== undefined)
-  return { events: all.toSorted((a, b) => b - a), notes }
+): Promise<readonly PathStep[]> {
+  const started = await withStart(trial, path, hasMistake)
+  return hasMistake ? started : withDecision(trial, started)
 }
 
-async function startOf(
+/** A path as the story has it, for the case that a replay fails. */
+export function unprovedPath(path: readonly PathStep[]): readonly PathStep[] {
+  return withNote(path, notes.failed)
+}
+
+async function withStart(
   trial: Trial,
-  effect: Fact,
-  suspect: Fact | undefined,
-): Promise<{ readonly event: number; readonly note: string } | undefined> {
-  if (suspect !== undefined && isTooFarBack(trial, suspect.event, effect))
-    return { event: suspect.event, note: unprovedNote }
-  const event = await provedCause(trial, effect, suspect?.event)
-  // The panel's own replay would keep a timeout by hand.
-  const isByHand = effect.isAct && (effect.type === 'vote' || effect.type === 'stuck')
-  if (event !== undefined) return { event, note: isByHand ? timerNote : startedNote }
-  if (suspect?.type !== 'crash' && suspect?.type !== 'restart') return undefined
-  const others = suspect.type === 'crash' ? 'crashes' : 'restarts'
-  const note = `No single one explains this. Without it and the ${others} beside it, a replay does not get there.`
-  return (await needsRow(trial, effect, suspect)) ? { event: suspect.event, note } : undefined
+  path: readonly PathStep[],
+  hasMistake: boolean,
+): Promise<readonly PathStep[]> {
+  const likely = path.at(-1)?.act
+  const effects = likely === undefined ? path : path.slice(0, -1)
+  const first = effects.at(-1)?.fact
+  if (first === undefined) return effects
+  if (likely !== undefined && isTooFarBack(trial, likely.event, first))
+    return withNote(path, notes.tooLong)
+  const needsCause = likely !== undefined || (!hasMistake && isTrouble(first))
+  const cause = needsCause ? await provedCause(trial, first, likely) : undefined
+  if (typeof cause === 'object')
+    return [...effects, { event: cause.event, proof: causeProof(cause, first) }]
+  if (hasMistake) return effects
+  if (!isTimeoutByHand(first)) return cause ? withNote(effects, notes[cause]) : effects
+  if (effects.length === 1) return effects
+  const isNeedless = await happensAnyway(trial, first)
+  return withNote(effects, isNeedless ? notes.needlessTimeout : notes.neededTimeout)
 }
 
-/** An event, the latest cause of its main fact, and so on. A fault at its end is only a suspect. */
+async function withDecision(trial: Trial, path: readonly PathStep[]): Promise<readonly PathStep[]> {
+  const [outcome, end] = [path[0]?.fact, path.at(-1)]
+  if (outcome === undefined || end === undefined || path.length < 2) return path
+  const cause = await decidingCause(trial, outcome, end.fact === undefined ? end.event : undefined)
+  if (cause === undefined) return path
+  const first = path.findLastIndex(({ fact }) => fact !== undefined)
+  const kept = path.filter(
+    ({ event, fact }, i) =>
+      (i === 0 || i >= first || (fact !== undefined && isWin(fact))) && event !== cause.event,
+  )
+  const decided = { event: cause.event, proof: decisionProof(cause, outcome) }
+  return [...kept, decided].toSorted((a, b) => b.event - a.event)
+}
+
+/** The note goes to the path's end. */
+function withNote(path: readonly PathStep[], proof: string): readonly PathStep[] {
+  return path.map((step) => (step === path.at(-1) ? { ...step, proof } : step))
+}
+
+/** Such a timeout stands in for a timer, which a fault may have let run out. */
+function isTimeoutByHand({ type, isAct }: Fact): boolean {
+  return isAct && (type === 'vote' || type === 'stuck')
+}
+
+/** An event, the latest cause of its main fact, and so on. A fault or an act at its end is not proved yet. */
 export function pathFrom({ plot }: Timeline, event: number, subject?: string): readonly PathStep[] {
   const path: PathStep[] = []
   let explainsCommit = false
   for (let at: number | undefined = event; at !== undefined;) {
     const effect: number = at
     const facts = factsAbout(subject, factsAt(plot, effect))
+    const act = facts.find(isIntervention)
+    if (effect !== event && act !== undefined) return [...path, { event: effect, act }]
     const caused = facts.filter(({ causes }) => causes.some((cause) => cause < effect))
     const main = byWeight(caused).at(-1)
     path.push({ event: effect, fact: facts.find(isWin) ?? main ?? byWeight(facts).at(-1) })

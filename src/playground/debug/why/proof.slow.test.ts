@@ -1,14 +1,22 @@
 import { describe, expect, it } from 'vitest'
 
+import { searchSize } from '../../../core/lib/testing/search-size'
 import { paperOptions, serverId } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import { replay } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { recordingOf } from '../../../runtime/cluster/testing/told-cluster'
+import { withoutQuiet } from '../../../runtime/recording/quiet-stretches'
+import { finish } from '../../../runtime/recording/shared-run'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { shownBranch } from '../../store/debug-store'
 import { storyOf } from '../../story/story'
+import type { StoryStep } from '../../story/story-step'
+import { lastFact } from '../../story/timeline/plot-versions'
 import { extendTimeline, newTimeline } from '../../story/timeline/timeline'
 import {
   crashLeader,
@@ -22,25 +30,45 @@ import {
   put,
   randomActs,
 } from '../../testing/acted-run'
+import { simulateChaos } from '../../testing/simulated-chaos'
+import type { Debugger } from '../debugger'
+import { runWithout } from '../moves/counterfactual'
 import { openDebugger } from '../open-debugger'
-import { chainOf } from './chain'
+import { chainOf, type Link } from './chain'
 
-/** The chain of the last step with this title. Each link that a replay has something to say about has its record's type. */
-async function provedIn(lines: string, title: RegExp) {
+async function ran(lines: string) {
   const parsed = parseScenario(lines.replaceAll('; ', '\n'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   await runScenario(parsed.scenario, cluster)
-  const branch = shownBranch(cluster.state())
-  const { event, whyEvent = event } =
-    storyOf(branch.timeline).findLast((step) => title.test(step.title)) ?? expect.unreachable()
+  return { cluster, branch: shownBranch(cluster.state()) }
+}
+
+function eventOf(story: readonly StoryStep[], title: RegExp): number {
+  const step = story.findLast((each) => title.test(each.title)) ?? expect.unreachable()
+  return step.whyEvent ?? step.event
+}
+
+/** Each link that a replay has something to say about, with its record's type. An event that it names must be a later link. */
+async function proofsOf(source: Pick<Debugger, 'events'>, links: readonly Link[]) {
   const proved = []
-  for (const link of await chainOf(cluster, branch, whyEvent, null)) {
-    const [{ record } = expect.unreachable()] = await cluster.events(link.event, link.event)
+  for (const link of links) {
+    const [{ record } = expect.unreachable()] = await source.events(link.event, link.event)
     const server = 'server' in record ? ` ${record.server}` : ''
-    if (link.proof !== undefined) proved.push(`${record.type}${server}: ${link.proof}`)
+    const later = links.filter(({ event }) => event > link.event).map(({ event }) => event)
+    const proof = link.proof?.replace(/event ([\d,]+)/u, (named, digits) =>
+      later.includes(Number(digits.replaceAll(',', ''))) ? 'that link' : named,
+    )
+    if (proof !== undefined) proved.push(`${record.type}${server}: ${proof}`)
   }
   return proved
+}
+
+/** The proofs in the chain of the last step with this title. */
+async function provedIn(lines: string, title: RegExp) {
+  const { cluster, branch } = await ran(lines)
+  const event = eventOf(storyOf(branch.timeline), title)
+  return proofsOf(cluster, await chainOf(cluster, branch, event, null))
 }
 
 type Act = typeof crashLeader
@@ -53,13 +81,13 @@ function told(first: World, steps: readonly RecordedStep[]) {
     worldAt: async (at: number) => steps[at - first.count - 1]?.applied.world ?? first,
   }
   const why = (event: number) => chainOf(source, { id: 'main', timeline, earliest: 0 }, event, null)
-  return { story: storyOf(timeline), why }
+  return { story: storyOf(timeline), source, why }
 }
 
 const three = 'cluster S1 S2 S3; seed 1; opt noop=true; timeout S1; settle'
 const five = 'cluster S1 S2 S3 S4 S5; seed 1; opt noop=true; timeout S1; settle'
-const started = 'Without it, a replay does not get there.'
-const decided = 'Without it, nobody wins in a replay.'
+const started = 'Without it, a replay has nothing like that link at that time.'
+const decided = 'Without it, a replay has no new leader.'
 
 describe('a chain names', () => {
   it.each([
@@ -67,19 +95,45 @@ describe('a chain names', () => {
     ['a leader’s slow clock', `${three}; clock S1 rate=0.1; run 0.5s`, /wins/u, 'clock S1'],
     ['a leader’s freeze', `${three}; freeze S1; run 0.5s`, /wins/u, 'freeze S1'],
     [
-      'the partition behind a change that waits',
-      `${three}; part S1|S2,S3; remove S3; settle`,
-      /waits/u,
-      'links',
-    ],
-    [
       'held disks',
       `${three}; opt checkQuorum=true; opt disk=hand; put A x=1 @S1; complete S1; run 0.7s`,
       /steps down/u,
       'setDisk',
     ],
+    ['a handover', `${three}; transfer S1>S2; crash S1; run 0.2s`, /wins/u, 'step S1'],
+    [
+      'a cut, and not a handover beside it',
+      `${three}; cut S1>S2; transfer S1>S2; run 0.6s`,
+      /wins/u,
+      'links',
+    ],
+    ['a leader’s removal', `${three}; remove S1; run 0.8s`, /wins/u, 'step S1'],
+    [
+      'a snapshot by hand',
+      `${three}; crash S3; put A x=1 @S1; settle; snapshot S1; restart S3; run 0.3s`,
+      /installs/u,
+      'step S1',
+    ],
   ])('%s', async (_, lines, title, cause) => {
     expect(await provedIn(lines, title)).toEqual([`${cause}: ${started}`])
+  })
+
+  it.each([
+    [`${three}; part S1|S2,S3; remove S3; settle`, 'links', 'the change'],
+    [`${three}; crash S3; remove S2; put A x=1 @S1; run 0.1s`, 'crash S3', 'x=1'],
+    [`${five}; part S1,S2|S3,S4,S5; put A x=1 @S1; run 0.1s`, 'links', 'x=1'],
+    [`${three}; part S1|S2,S3; get A x @S1; run 0.1s`, 'links', '“get x”'],
+  ])('the cause of a wait, and not of the append: %s', async (lines, cause, name) => {
+    expect(await provedIn(lines, /waits/u)).toEqual([
+      `${cause}: Without it, ${name} does not wait like this in a replay.`,
+    ])
+  })
+
+  it('the request behind a change of members, whose event may tell of something else', async () => {
+    const lines = `${five.replace('seed 1', 'seed 2')}; put A x=1 @S1; remove S2; run 0.3s`
+    expect(await provedIn(lines, /removed/u)).toEqual([
+      'step S1: Without it, the change of members does not get this far in a replay.',
+    ])
   })
 
   it('the restart that a win has needed, and the crash that has started the election', async () => {
@@ -95,8 +149,56 @@ describe('a chain names', () => {
   it('the cut that has left a candidate’s log too old', async () => {
     const lines = `${three}; cut S1>S3; put A x=1 @S1; settle; heal; crash S1; timeout S3; settle`
     expect(await provedIn(lines, /too few/u)).toEqual([
-      'crash S1: Without it, that timer would not have run out.',
-      'links: Without it, a replay gives that vote.',
+      'crash S1: Without it, S3’s timer, which was fired by hand, would not run out by itself.',
+      'links: Without it, the candidate gets that vote in a replay.',
+    ])
+  })
+
+  it('the drop that has left a candidate’s log too old, in a paused run', async () => {
+    const lines = `${three}; put A x=1 @S1; drop AE S1>S3; settle; crash S1; timeout S3; settle`
+    expect(await provedIn(lines, /too few/u)).toContain(
+      'discard: Without it, the candidate gets that vote in a replay.',
+    )
+  })
+
+  it.each([/steps down/u, /replaces? x=1/u])('the heal behind %s', async (title) => {
+    const lines = `${five}; part S1,S2|S3,S4,S5; put A x=1 @S1; run 0.8s; heal; run 0.3s`
+    expect(await provedIn(lines, title)).toEqual([`links: ${started}`, `links: ${started}`])
+  })
+
+  it('the handover that is given up, and the crash that has made it fail', async () => {
+    const lines = `${three}; crash S2; transfer S1>S2; run 0.6s`
+    expect(await provedIn(lines, /gives up/u)).toEqual([
+      `step S1: ${started}`,
+      `crash S2: ${started}`,
+    ])
+  })
+
+  it('the effect that a replay lacks, which is not the commit that comes anyway', async () => {
+    const { cluster, branch } = await ran(`${three}; put A x=1 @S1; crash S1; run 0.8s`)
+    const event = eventOf(storyOf(branch.timeline), /x=1 is committed/u)
+    const [timeout, crash] = (await chainOf(cluster, branch, event, null)).slice(-2)
+    expect(timeout?.sentence).toContain('times out')
+    expect(crash?.proof).toBe(
+      `Without it, a replay has nothing like event ${timeout?.event} at that time.`,
+    )
+  })
+
+  it('a timeout by hand', async () => {
+    expect(await provedIn(`${three}; timeout S2; run 0.2s`, /wins/u)).toEqual([
+      'step S2: This timer was fired by hand. Without that, a replay has no such election.',
+    ])
+  })
+
+  it('a timeout by hand as needless, if a timer would have run out', async () => {
+    expect(await provedIn(three, /wins/u)).toEqual([
+      'step S1: This timer was fired by hand. Without that, a timer runs out all the same.',
+    ])
+  })
+
+  it('cuts together, if any is enough', async () => {
+    expect(await provedIn(`${three}; cut S1>S2; cut S1>S3; run 0.6s`, /wins/u)).toEqual([
+      expect.stringMatching(/^links: No single one explains this. Without it and the cuts/u),
     ])
   })
 
@@ -107,14 +209,90 @@ describe('a chain names', () => {
     ])
   })
 
-  it('no fault, if a leader is both cut off and crashed', async () => {
-    expect(await provedIn(`${three}; part S1|S2,S3; crash S1; run 0.6s`, /wins/u)).toEqual([
+  it.each([
+    ['a leader is both cut off and crashed', 'part S1|S2,S3; crash S1; run 0.6s'],
+    ['two clocks are fast', 'clock S2 rate=10; clock S3 rate=10; run 0.06s'],
+  ])('no fault, if %s', async (_, faults) => {
+    expect(await provedIn(`${three}; ${faults}`, /term/u)).toEqual([
       expect.stringMatching(/^step S\d: No recent fault explains this alone/u),
     ])
   })
+
+  it('nothing about faults in a cluster’s first election', async () => {
+    expect(await provedIn('cluster S1 S2 S3; seed 1; run 0.6s', /wins/u)).toEqual([])
+  })
 })
 
-describe('among harmless faults, an election goes back to the harmful one', () => {
+describe('across a stretch that the recording leaves out', () => {
+  const crash =
+    (server: string): Act =>
+    () => ({ type: 'crash', server: serverId(server), fault: null })
+  const idle: Act = () => ({ type: 'advance', ms: 1 })
+
+  /** The leader S4 loses its majority, and gets a write much later. `fromCrash` are the events from the last crash on. */
+  async function shortenedRun() {
+    const acts = [put('1'), crash('S1'), crash('S2'), crash('S3'), idle, idle, idle, put('2')]
+    const { first, steps } = await playActs(acts, 1, { ...paperOptions, sticky: false })
+    const shortened = [...replay(finish(withoutQuiet(recordingOf(first, steps))))]
+    const fromCrash = shortened.slice(
+      shortened.findLastIndex(({ record }) => record.type === 'crash'),
+    )
+    expect(fromCrash.map(({ record }) => record.type)).toContain('skip')
+    return { ...told(first, shortened), fromCrash }
+  }
+
+  it('a fault is proved', async () => {
+    const { story, source, why } = await shortenedRun()
+    const links = await why(eventOf(story, /waits/u))
+    expect(await proofsOf(source, links)).toEqual([
+      'crash S3: Without it, x=2 does not wait like this in a replay.',
+    ])
+  })
+
+  it('a server whose crash is left out gets its heartbeats', async () => {
+    const { fromCrash } = await shortenedRun()
+    const [{ before, event } = expect.unreachable()] = fromCrash
+    const { at } = fromCrash.at(-1)?.applied.world ?? before
+    const steps = [...runWithout(before, fromCrash, [event], at)]
+    const decisions = steps.flatMap(({ applied }) => applied.decisions.map(({ type }) => type))
+    expect(decisions).toContain('committed')
+    expect(decisions).not.toContain('timedOut')
+  })
+})
+
+describe('if a replay fails', () => {
+  const failed = 'A replay has failed, so this is not proved.'
+  const fail = () => Promise.reject(new Error('That event is no longer kept.'))
+
+  it('the chain keeps its links, and calls its cause unproved', async () => {
+    const { cluster, branch } = await ran(`${three}; crash S1; run 0.6s`)
+    const event = eventOf(storyOf(branch.timeline), /wins/u)
+    const links = await chainOf({ ...cluster, worldAt: fail }, branch, event, null)
+    expect(links).toHaveLength(4)
+    expect(await proofsOf(cluster, links)).toEqual([`crash S1: ${failed}`])
+  })
+
+  it('the chain keeps its mistake', async () => {
+    const { cluster, branch } = await ran(
+      ruleScenarios('commitOnlyOwnTerm').off.replace(/^say.*$/gmu, ''),
+    )
+    const [symptom = expect.unreachable()] = branch.violations
+    const mistake =
+      (await chainOf(cluster, branch, symptom.event, symptom)).at(-1) ?? expect.unreachable()
+    const worldAt = (at: number) => (at > mistake.event ? fail() : cluster.worldAt(at, branch.id))
+    const links = await chainOf({ ...cluster, worldAt }, branch, symptom.event, symptom)
+    expect(links.slice(-2)).toMatchObject([{ proof: failed }, mistake])
+  })
+
+  it('because the caller has ended the search, there is no chain', async () => {
+    const { cluster, branch } = await ran(`${three}; crash S1; run 0.6s`)
+    const event = eventOf(storyOf(branch.timeline), /wins/u)
+    const onSlice = () => expect.unreachable('ended')
+    await expect(chainOf(cluster, branch, event, null, { onSlice })).rejects.toThrow('ended')
+  })
+})
+
+describe('in chaos, an election goes back to the harmful fault, and nothing to a harmless one', () => {
   const slower = { delayMinMs: 10, delayMaxMs: 21, lossPercent: 0, duplicatePercent: 0 }
   const harmless: Act[] = [
     () => ({ type: 'link', which: { type: 'servers' }, rule: slower }),
@@ -131,37 +309,64 @@ describe('among harmless faults, an election goes back to the harmful one', () =
       server: serverId(leader(world) === 'S5' ? 'S4' : 'S5'),
       rate: 10,
     }),
-    'slow clock': (world) => ({ type: 'skewClock', server: leader(world), rate: 0.1 }),
     isolation: (world) => ({ type: 'partition', groups: [[leader(world)]] }),
     loss: link(90, 0),
   }
-  const runs = Object.entries(harmful).flatMap(([name, harm], i) =>
-    harmless.map((decoy, j) => ({ name, harm, decoy, seed: 1 + 5 * i + j })),
-  )
+  const slightlySlow: Act = ({ servers }) => {
+    const { id } =
+      Object.values(servers).find(
+        ({ status, clock }) => status === 'up' && clock.ratePerMille === 1000,
+      ) ?? expect.unreachable()
+    return { type: 'skewClock', server: id, rate: 0.99 }
+  }
+  const harms = Object.entries(harmful)
+  // Each harmful fault meets each harmless one in 25 runs.
+  const runs = Array.from({ length: searchSize({ usual: 10, nightly: 25 }) }, (_, i) => {
+    const [name, harm] = harms[i % harms.length] ?? expect.unreachable()
+    const decoy =
+      harmless[(i + Math.floor(i / harms.length)) % harmless.length] ?? expect.unreachable()
+    return { name, harm, decoy, seed: i + 1 }
+  })
 
   it.each(runs)('$name, seed $seed', async ({ harm, decoy, seed }) => {
-    let harmedAt = 0
-    const noted: Act = (world) => {
-      harmedAt = world.count + 1
-      return harm(world)
-    }
-    const options = { ...paperOptions, sticky: false }
-    const { first, steps } = await playActs([decoy, put('1'), noted], seed, options)
-    const { story, why } = told(first, steps)
+    const { cluster, branch, planted } = await chaosWith([decoy, harm, slightlySlow], seed)
+    const [decoyAt, harmAt = 0, slowAt] = planted
+    const why = async (event: number) =>
+      (await chainOf(cluster, branch, event, null)).map((link) => link.event)
     const timeout =
-      steps.find(
-        ({ event, applied }) =>
-          event > harmedAt && applied.decisions.some(({ type }) => type === 'timedOut'),
+      (await cluster.events(harmAt, branch.length)).find(({ applied }) =>
+        applied.decisions.some(({ type }) => type === 'timedOut'),
       ) ?? expect.unreachable()
-    const links = await why(timeout.event)
-    expect(links.map(({ event }) => event)).toEqual([timeout.event, harmedAt])
-    for (const { event, whyEvent = event } of story) {
-      if (event <= harmedAt) continue
-      const chain = await why(whyEvent)
-      expect(chain.filter((link) => link.proof !== undefined && link.event < harmedAt)).toEqual([])
-    }
+    expect(await why(timeout.event)).toEqual([timeout.event, harmAt])
+    for (const { event, whyEvent = event, title } of storyOf(branch.timeline))
+      expect(
+        (await why(whyEvent)).slice(1).filter((at) => at === decoyAt || at === slowAt),
+        title,
+      ).toEqual([])
   })
 })
+
+/** Chaos with one fault of its own. Once the cluster has recovered from that, one act is planted, and 100 ms later the others. */
+async function chaosWith(acts: readonly Act[], seed: number) {
+  const planted: number[] = []
+  const { cluster } = await simulateChaos(
+    { seed, faults: 1 },
+    async (progress, debug, _, world) => {
+      const { phase, faults } = progress
+      const act = acts[planted.length]
+      const dueMs = (faults[0]?.toMs ?? 0) + (planted.length === 0 ? 400 : 500)
+      if (phase === 'calm' && act !== undefined && world.at >= dueMs * 1000) {
+        planted.push(world.count + 1)
+        await debug.requestLive(act(world))
+      }
+      // Chaos repairs everything but clocks.
+      for (const { id, clock } of phase === 'healing' ? Object.values(world.servers) : [])
+        if (clock.ratePerMille !== 1000)
+          await debug.requestLive({ type: 'skewClock', server: id, rate: 1 })
+    },
+  )
+  return { cluster, branch: shownBranch(cluster.state()), planted }
+}
 
 it.each(Object.entries({ randomActs, mixedActs, handOverActs }))(
   'in %s, no chain blames a clock that is 1 percent slow',
@@ -212,3 +417,71 @@ async function blamedWithDecoys(acts: readonly Act[], seed: number) {
     .filter(({ proof }) => proof !== undefined)
     .map(({ event }) => (planted.includes(event) ? `decoy at ${event}, seed ${seed}` : 'another'))
 }
+
+describe('a majority that has crashed', () => {
+  it('explains that a candidate cannot win, and its link says so', async () => {
+    const { cluster, branch } = await ran(`${five}; crash S1; crash S2; crash S3; run 1s`)
+    const { event } = lastFact(branch.timeline.plot, branch.length, ({ type }) => type === 'stuck')!
+    const [first] = await chainOf(cluster, branch, event, null)
+    expect(first?.sentence).toMatch(/times out.* too few voters to win/u)
+  })
+
+  it('is not said to have kept a leader from being heard', async () => {
+    const lines = `${five}; crash S1; crash S2; crash S3; timeout S4; settle`
+    expect(await provedIn(lines, /cannot win/u)).toEqual([
+      'crash S3: Without it, a replay has no such lack of voters.',
+    ])
+  })
+
+  it('is not ruled out if the search ends before it has tried all crashes together', async () => {
+    const wait = 'run 10s; '.repeat(5)
+    const lines = `${five}; crash S2; crash S3; crash S4; crash S5; ${wait}put A x=1 @S1; settle`
+    expect(await provedIn(lines, /x=1/u)).toEqual([expect.stringMatching(/too many events/u)])
+  })
+})
+
+describe('Replay without this event', () => {
+  async function titlesWithout(lines: string, title: RegExp, audience: 'screen' | 'script') {
+    const { cluster, branch } = await ran(lines)
+    const links = await chainOf(cluster, branch, eventOf(storyOf(branch.timeline), title), null)
+    const cause = links.find(({ proof }) => proof !== undefined) ?? expect.unreachable()
+    await cluster.replayWithout(cause.event, undefined, audience)
+    await cluster.move('next')
+    expect((await cluster.verify()).divergence).toBeNull()
+    const titles = storyOf(shownBranch(cluster.state()).timeline).map((step) => step.title)
+    return { wins: titles.filter((each) => each.includes('wins')), ...cluster.state().report }
+  }
+  const crash = `${five}; run 0.2s; crash S1; run 0.8s; restart S1; put A x=1 @S1; settle`
+
+  it.each([
+    crash,
+    `${five}; run 0.2s; freeze S1; run 0.8s`,
+    `${five}; opt sticky=false; part S5|S1,S2,S3,S4; put A x=1 @S1; run 0.7s; heal; run 1s`,
+  ])('shows a person the run that has proved a cause: %s', async (lines) => {
+    expect((await titlesWithout(lines, /wins/u, 'screen')).wins).toEqual([
+      expect.stringContaining('S1 wins term 1'),
+    ])
+  })
+
+  it('reports the acts that it has done and skipped', async () => {
+    expect(await titlesWithout(crash, /wins/u, 'screen')).toMatchObject({
+      replayed: 1,
+      skipped: [expect.stringMatching(/restart S1: S1 is running/iu)],
+    })
+  })
+
+  it.each([
+    ['timeout S3', 'S3 still hears a leader'],
+    ['restart S1; timeout S1', 'S1 still leads'],
+  ])('reports a timeout by hand as skipped: %s', async (acts, reason) => {
+    const lines = `${five}; crash S1; ${acts}; settle`
+    expect(await titlesWithout(lines, /wins/u, 'screen')).toMatchObject({
+      replayed: 0,
+      skipped: expect.arrayContaining([expect.stringContaining(reason)]),
+    })
+  })
+
+  it('keeps the recorded timers for a script', async () => {
+    expect((await titlesWithout(crash, /wins/u, 'script')).wins).toHaveLength(2)
+  })
+})

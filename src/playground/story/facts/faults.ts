@@ -18,7 +18,7 @@ import { isWrite } from './command-kinds'
 import { isStuckInLog } from './commands'
 import { afterCandidateEnds } from './elections'
 import { rememberBehind, rememberOldTerm } from './entries'
-import type { Crash } from './fact'
+import type { Crash, Fact } from './fact'
 import { note, noteAct, remember, type Observer } from './observer'
 import { bestConnected, latestLeader, reachOf, votersWhere } from './reach'
 
@@ -151,4 +151,14 @@ export function afterDiskMode(observer: Observer): void {
   if (mode === observer.known.diskMode) return
   remember(observer, { diskMode: mode })
   noteAct(observer, { type: 'diskMode', mode })
+}
+
+/**
+ * Whether a fact is a fault, its end, or an act of the user that a replay can leave out. A command and a timeout by hand
+ * are not: they have causes of their own.
+ */
+export function isIntervention(fact: Fact): boolean {
+  if (fact.type === 'crash') return fact.failure === null
+  if (fact.type === 'record') return fact.record.type !== 'refused'
+  return fact.isAct && !['command', 'vote', 'stuck', 'refusal'].includes(fact.type)
 }

@@ -179,8 +179,12 @@ function ReplayReportSection() {
   )
   if (report === null) return null
   const { without, instead, replayed, skipped } = report
+  const hasCounts = replayed + skipped.length > 0
   return (
-    <Section title="Replay" note={`${replayed} done, ${skipped.length} skipped`}>
+    <Section
+      title="Replay"
+      note={hasCounts ? `${replayed} done, ${skipped.length} skipped` : undefined}
+    >
       {instead !== null && (
         <>
           <p className="kicker">In this replay:</p>

@@ -1,4 +1,5 @@
 import { canSend } from '../../../core/explain/contact'
+import { get } from '../../../core/lib/persistent-map'
 import {
   micros,
   runningTimers,
@@ -7,7 +8,7 @@ import {
   type Timer,
 } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
-import type { Peer } from '../../../core/server/messages'
+import type { MessageId, Peer } from '../../../core/server/messages'
 import { ownTime } from '../../../core/server/own-clock'
 import type { RecordedInput } from '../../../core/server/report'
 import { lossIn, nextEvents, type NextEvent } from '../../../core/world/next-events'
@@ -15,9 +16,18 @@ import { currentTermOf, leadersOf } from '../../../core/world/queries'
 import type { WorldRecord } from '../../../core/world/record'
 import { recordedStep, type RecordedStep } from '../../../core/world/recorded-step'
 import type { ReplayedStep } from '../../../core/world/replay'
+import type { Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
-import { clientStepOf, mayFire, repeatRecord, stepOf } from '../moves/repeat-record'
+import {
+  clientStepOf,
+  crashAfterFailure,
+  deliver,
+  mayFire,
+  repeatRecord,
+  stepOf,
+  type Repetition,
+} from './repeat-record'
 
 /** An event of a run in which something was left out. */
 export interface CounterfactualStep extends RecordedStep {
@@ -25,10 +35,11 @@ export interface CounterfactualStep extends RecordedStep {
   readonly realEvent: number
 }
 
-/** The run so far. `writesBegan` has the time at which each server's latest write began. */
+/** The run so far. `writesBegan` has the time at which each server's latest write began. `spared` are the messages whose drop is left out. */
 interface Run {
   world: World
   readonly writesBegan: Map<Peer, Micros>
+  readonly spared: MessageId[]
 }
 
 /** No more events than this happen by themselves between two real ones, so that a replay always ends. */
@@ -45,8 +56,9 @@ export function* runWithout(
   steps: readonly RecordedStep[],
   omitted: readonly number[],
   end: Micros,
+  onSkip: (step: ReplayedStep, why: string, request?: Request) => void = () => {},
 ): Generator<CounterfactualStep, void> {
-  const run: Run = { world: before, writesBegan: new Map() }
+  const run: Run = { world: before, writesBegan: new Map(), spared: [] }
   let real = before
   for (const step of steps) {
     const { record, applied, event } = step
@@ -56,18 +68,26 @@ export function* runWithout(
     for (const own of ownEvents(run, real, realAt, isGap ? -1 : Infinity))
       yield { ...own, realEvent: event - 1 }
     const at = micros(Math.max(realAt, run.world.at))
+    const { perMille } = applied.world
+    // A fork pauses time without a record.
+    if (record.type !== 'speed' && perMille !== run.world.perMille)
+      yield { ...add(run, { type: 'speed', perMille, at }), realEvent: event - 1 }
     const replayed = { ...step, before: real }
-    const repeated = { ...replayed, record: withOwnTimeouts(replayed, run.world, at) }
-    const records = isGap
-      ? []
-      : repeatRecord({ step: repeated, world: run.world, at, skip: () => {} })
+    for (const own of sparedEvents(run, replayed, at)) yield { ...own, realEvent: event - 1 }
+    const skip = (why: string, request?: Request) => onSkip(replayed, why, request)
+    const repeated = {
+      ...replayed,
+      record: withOwnTimeouts({ step: replayed, world: run.world, at, skip }),
+    }
+    const records = isGap ? [] : repeatRecord({ step: repeated, world: run.world, at, skip })
     if (!omitted.includes(event))
       for (const each of records) yield { ...add(run, each), realEvent: event }
     else if (record.type === 'discard') spareMessage(run, records)
     real = applied.world
   }
-  // What the real run has left overdue, the user has held back.
-  for (const own of ownEvents(run, real, end, real.at - 1)) yield { ...own, realEvent: real.count }
+  // What the real run has left overdue for long, the user has held back. A little late is only a busy thread.
+  const heldUntil = real.at - real.options.heartbeatInterval
+  for (const own of ownEvents(run, real, end, heldUntil)) yield { ...own, realEvent: real.count }
 }
 
 /** Lets all happen that is due until a time, except what the real run has too and is due by `sharedUntil`. */
@@ -88,6 +108,10 @@ function* ownEvents(
     return shared.has(keyOf(event))
   }
   for (let i = 0; i < maxOwnEvents; i++) {
+    for (const slot of Object.values(run.world.servers)) {
+      const crash = crashAfterFailure(slot, real, run.world.at)
+      if (crash !== null) yield add(run, crash)
+    }
     const next = nextEvents(run.world).find(
       (event) => event.blocked === null && dueOf(run, event) <= until && !isShared(event),
     )
@@ -109,8 +133,19 @@ function add(run: Run, record: WorldRecord): RecordedStep {
 /** A link that drops its next message counts this one, but it flies on. */
 function spareMessage(run: Run, discards: readonly WorldRecord[]): void {
   const { inFlight } = run.world
-  for (const each of discards) add(run, each)
+  for (const each of discards) run.spared.push(...add(run, each).applied.taken.map(({ id }) => id))
   run.world = { ...run.world, inFlight }
+}
+
+/** If the user delivers messages before they are due, a message that is not dropped arrives early too. */
+function* sparedEvents(run: Run, step: ReplayedStep, at: Micros): Generator<RecordedStep, void> {
+  if (step.record.type === 'discard' || !step.applied.taken.some(({ due }) => due > at)) return
+  for (const id of run.spared.splice(0)) {
+    const flying = get(run.world.inFlight, id)
+    if (flying === undefined || lossIn(run.world, flying) !== null) continue
+    for (const record of deliver({ step, world: run.world, at, skip: () => {} }, flying))
+      yield add(run, record)
+  }
 }
 
 function keyOf({ id, kind, at }: NextEvent): string {
@@ -142,15 +177,19 @@ function recordOf({ peer, flying, timer }: NextEvent, world: World, at: Micros):
 }
 
 /** The record of a real step with only those timeouts that fire in this run too. */
-function withOwnTimeouts(step: ReplayedStep, world: World, at: Micros): WorldRecord {
+function withOwnTimeouts({ step, world, at, skip }: Repetition): WorldRecord {
   const { record, before } = step
   if (record.type !== 'step') return record
   const [was, slot] = [before.servers[record.server], world.servers[record.server]]
   if (was === undefined || slot === undefined) return record
   const fires = (timer: Timer): boolean => {
     // A timeout by hand stands in for the timer of a server that hears no leader.
-    if (!isDue(timer, was, step.applied.world.at))
-      return timer !== 'election' || hearsLeader(before, was) || !hearsLeader(world, slot)
+    if (!isDue(timer, was, step.applied.world.at)) {
+      const isNeeded = timer !== 'election' || hearsLeader(before, was) || !hearsLeader(world, slot)
+      const isLeader = slot.server?.raft.role.type === 'leader'
+      if (!isNeeded) skip(`${slot.id} still ${isLeader ? 'leads' : 'hears a leader'}.`)
+      return isNeeded
+    }
     // An election timeout is drawn at random, and this run may have drawn another.
     return timer === 'election' ? mayFire(timer, slot, at) : isDue(timer, slot, at)
   }
