@@ -1,16 +1,19 @@
 import { useEffect, useRef } from 'react'
 
-import { shownName } from '../../core/invariants/shown-name'
 import { dismissNotices } from '../../playground/store/cluster-store'
-import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
+import { asInLiveBranch } from '../../playground/store/debug-store'
 import { speak } from '../../playground/store/spoken-store'
 import { modeOf } from '../../route'
 import type { Notice } from '../../runtime/cluster/cluster'
 import { CloseButton, Icon } from '../parts/Icon'
+import { lazy, Region } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Notices.module.css'
 import { StickinessOffer } from './StickinessOffer'
+
+// The first page doesn't wait for the story's words.
+const BrokenSentence = lazy(async () => (await import('./BrokenSentence')).BrokenSentence)
 
 const shown = 2
 
@@ -81,16 +84,15 @@ function Alarm() {
     divergence: audit?.divergence ?? null,
   }))
   const first = useFrameStore(debugStore, (state) => found && asInLiveBranch(state, found))
-  const sentence = alarmSentence(first, divergence)
+  const isEmpty = divergence === null && first === undefined
   return (
-    <div role="alert" className={styles.alarm} data-empty={sentence === ''}>
-      {sentence}
+    <div role="alert" className={styles.alarm} data-empty={isEmpty}>
+      {divergence !== null && `The replay differs from the running servers: ${divergence}`}
+      {divergence === null && first !== undefined && (
+        <Region name="The sentence about a broken safety rule" isSmall>
+          <BrokenSentence violation={first} />
+        </Region>
+      )}
     </div>
   )
-}
-
-function alarmSentence(first: FoundViolation | undefined, divergence: string | null): string {
-  if (divergence !== null) return `The replay differs from the running servers: ${divergence}`
-  if (first === undefined) return ''
-  return `${shownName(first)} was broken at event ${first.event}: ${first.detail}`
 }

@@ -6,9 +6,10 @@ import { s1 } from '../../core/server/testing/servers'
 import { plainHeader } from '../../core/world/testing/header'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
+import { ruleScenarios } from '../../runtime/scenario/rules/rule-scenarios'
 import { Notices } from './Notices'
 import { drawn } from './testing/clock'
-import { openApp, type OpenedApp } from './testing/open-app'
+import { openApp, sees, type OpenedApp } from './testing/open-app'
 import { all, becomes, seesTexts } from './testing/read-page'
 
 const open = (address: string) =>
@@ -124,6 +125,12 @@ describe('notices', () => {
     // The alarm is about the running servers, and would be false above another run.
     await cluster.goTo(1, id)
     await seesTexts('[role=alert]', [''])
+  })
+
+  it('name a command as the story does', async () => {
+    const scenario = ruleScenarios('executeOnce').off
+    await openApp('#/sandbox', { scenario, only: createElement(Notices) })
+    await sees('The command “increment x by 1” was executed at index 2 and at index 3.')
   })
 
   it.each([

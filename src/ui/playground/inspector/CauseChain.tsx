@@ -8,6 +8,9 @@ import { markMistake } from '../../../playground/debug/why/mark-mistake'
 import type { Symptom } from '../../../playground/debug/why/mistake'
 import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { lookAtEvent, type Selection } from '../../../playground/store/selection-store'
+import { brokenText } from '../../../playground/story/timeline/mark'
+import { factsAt, lastPlot } from '../../../playground/story/timeline/plot-versions'
+import { violationReason } from '../../../playground/story/violation-words'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { mistakeActions } from '../../actions/event-actions'
@@ -33,12 +36,14 @@ interface Visit {
 
 interface CauseChainProps {
   readonly selection: Selection
-  /** Stands in for the chain while there is none. A chain tells its own event, so the panel does not repeat that. */
+  /** Stands in for the chain if there is none. A chain tells its own event, so the panel does not repeat that. */
   readonly fallback?: ReactNode
+  /** Follows the chain if there is one. */
+  readonly children?: ReactNode
 }
 
 /** Why an event has happened, a server leads, an entry is in its log, or a client's command is where it is. */
-export function CauseChain({ selection, fallback = null }: CauseChainProps) {
+export function CauseChain({ selection, fallback = null, children }: CauseChainProps) {
   const { cluster, clusterStore, debugStore } = useStores()
   const [visit, setVisit] = useState<Visit | null>(null)
   const effect = useFrameStore(
@@ -53,36 +58,21 @@ export function CauseChain({ selection, fallback = null }: CauseChainProps) {
     },
     restMs,
   )
-  const { event = null, subject } = effect ?? {}
-  const violations = useFrameStore(debugStore, (state) => shownBranch(state).violations).filter(
-    (each) => each.event === event,
-  )
-  const wrong = useWrongAnswers().find((each) => each.event === event)
-  const symptom: Symptom | null = violations[0] ?? wrong ?? null
-  const key = event === null ? null : `${event} ${subject} ${symptom !== null}`
-  const links = useReadInBranch(key, () =>
-    symptom === null
-      ? chainOf(cluster, shownBranch(cluster.state()), event ?? 0, null, { subject })
-      : markMistake(cluster, shownBranch(cluster.state()), event ?? 0, symptom),
-  )
-  const isTelling = links != null && (links.length > 1 || links[0]?.proof !== undefined)
-  if (symptom === null && !isTelling) return fallback
+  const { symptom, links, mayHaveCauses } = useChain(effect)
   // Only an event's panel begins with the chain. Any other one stays where it is.
   const isRevealed = selection.type === 'event'
-  const broken = violations.map((each) =>
-    links?.[0]?.explains === each.invariant
-      ? `${shownName(each)} is broken.`
-      : `${shownName(each)}: ${each.detail}`,
-  )
+  if (symptom === null) {
+    if (links === undefined && isRevealed && mayHaveCauses)
+      return <p className={styles.waiting}>Looking for the causes…</p>
+    const isTelling = links != null && (links.length > 1 || links[0]?.proof !== undefined)
+    if (!isTelling) return fallback
+  }
   return (
     <Section title="Causes" note="the latest first">
-      {symptom !== null && (
-        <p ref={isRevealed ? revealSymptom : null} className={styles.symptom} tabIndex={-1}>
-          {broken.length > 0 ? broken.join('\n') : wrong?.sentence}
-        </p>
+      {effect !== null && symptom !== null && (
+        <SymptomLine event={effect.event} links={links} isRevealed={isRevealed} />
       )}
       {links === undefined && <p>Looking for the mistake…</p>}
-      {links === null && fallback}
       {links != null && (
         <ol className={styles.chain} aria-label="Causes" data-causes>
           {links.map((link) => (
@@ -95,8 +85,66 @@ export function CauseChain({ selection, fallback = null }: CauseChainProps) {
           ))}
         </ol>
       )}
-      {event !== null && symptom !== null && <NextViolation after={event} />}
+      {links === null ? fallback : children}
+      {effect !== null && symptom !== null && <NextViolation after={effect.event} />}
     </Section>
+  )
+}
+
+/** The links are undefined while they are searched, and null if that has failed. */
+function useChain(effect: Effect | null) {
+  const { cluster, debugStore } = useStores()
+  const { event = 0, subject } = effect ?? {}
+  const { violations, wrong } = useSymptoms(effect?.event)
+  const symptom: Symptom | null = violations[0] ?? wrong ?? null
+  const key = effect === null ? null : `${event} ${subject} ${symptom !== null}`
+  const links = useReadInBranch(key, (signal) => {
+    const branch = shownBranch(cluster.state())
+    if (symptom !== null) return markMistake(cluster, branch, event, symptom, signal)
+    return chainOf(cluster, branch, event, null, {
+      subject,
+      onSlice: () => signal.throwIfAborted(),
+    })
+  })
+  // A routine event, such as a heartbeat, has no facts. Its panel need not wait for the search.
+  const mayHaveCauses = useFrameStore(
+    debugStore,
+    (state) => factsAt(shownBranch(state).timeline.plot, event).length > 0,
+  )
+  return { symptom, links, mayHaveCauses }
+}
+
+function useSymptoms(event: number | undefined) {
+  const all = useFrameStore(useStores().debugStore, (state) => shownBranch(state).violations)
+  return {
+    violations: all.filter((each) => each.event === event),
+    wrong: useWrongAnswers().find((each) => each.event === event),
+  }
+}
+
+interface SymptomLineProps {
+  readonly event: number
+  readonly links: readonly Link[] | null | undefined
+  readonly isRevealed: boolean
+}
+
+/** The rules that an event has broken, with the reasons that its link turns out not to give, or else its wrong answer. */
+function SymptomLine({ event, links, isRevealed }: SymptomLineProps) {
+  const { violations, wrong } = useSymptoms(event)
+  const first = links?.[0]
+  const explained = first?.mistake?.explains ?? first?.explains
+  const broken = useFrameStore(useStores().debugStore, (state) => {
+    const { episodes } = lastPlot(shownBranch(state).timeline.plot)
+    return violations.map((each) =>
+      links === undefined || shownName(each) === explained
+        ? `${brokenText([shownName(each)])}.`
+        : `${shownName(each)}: ${violationReason(each, episodes)}`,
+    )
+  })
+  return (
+    <p ref={isRevealed ? revealSymptom : null} className={styles.symptom} tabIndex={-1}>
+      {broken.length > 0 ? broken.join('\n') : wrong?.sentence}
+    </p>
   )
 }
 

@@ -5,6 +5,7 @@ import { messageName } from '../../../core/explain/messages'
 import { allSentencesOf } from '../../../core/explain/sentences'
 import { serverOf, stateChanges } from '../../../core/explain/state-changes'
 import { capital, grouped, peerName } from '../../../core/explain/words'
+import type { About } from '../../../core/world/recorded-step'
 import type { InFlight } from '../../../core/world/world'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { select } from '../../../playground/store/selection-store'
@@ -70,7 +71,9 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
         <span>at {grouped(Math.round(applied.world.at / 100) / 10)} ms</span>
         {id !== null && term !== undefined && <TermChip term={term}>{id} in </TermChip>}
       </PanelHead>
-      <CauseChain selection={{ type: 'event', event }} fallback={<Sentences seen={seen} />} />
+      <CauseChain selection={{ type: 'event', event }} fallback={<Sentences seen={seen} />}>
+        <Subjects seen={seen} />
+      </CauseChain>
       <EventActions seen={seen} />
       <WhySection boxes={boxes} />
       {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
@@ -116,6 +119,40 @@ function Sentences({ seen: { step } }: { readonly seen: SeenEvent }) {
       })}
     </ul>
   )
+}
+
+/** Selects what the event's sentences are about, where a link stands for them. A click on a link goes to its event. */
+function Subjects({ seen: { step } }: { readonly seen: SeenEvent }) {
+  const { viewStore } = useStores()
+  const subjects = allSentencesOf(step).flatMap(({ about }) => about ?? [])
+  const byName = new Map(subjects.map((about) => [subjectName(about), about]))
+  return (
+    <p className={styles.subjects}>
+      {[...byName].map(([name, about]) => (
+        <button
+          key={name}
+          type="button"
+          className={styles.go}
+          onClick={() => select(viewStore, about)}
+        >
+          Show {name}
+        </button>
+      ))}
+    </p>
+  )
+}
+
+function subjectName(about: About): string {
+  switch (about.type) {
+    case 'server':
+      return about.server
+    case 'client':
+      return peerName(about.client)
+    case 'entry':
+      return `${about.server}’s entry ${about.index}`
+    case 'link':
+      return `the link between ${peerName(about.a)} and ${peerName(about.b)}`
+  }
 }
 
 /** The fields of the server that the event changed, as before → after. */

@@ -1,9 +1,11 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 
 import { logIndex, serverId } from '../../../core/raft/index'
 import { plainHeader } from '../../../core/world/testing/header'
 import { nearestTo } from '../../../playground/debug/branches/branch-list'
+import * as chain from '../../../playground/debug/why/chain'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { lookAtEvent, select } from '../../../playground/store/selection-store'
 import { defaultView } from '../../../runtime/recording/shared-run'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { openApp, sees } from '../../app/testing/open-app'
@@ -23,7 +25,7 @@ it('one click on the verdict leads to the mistake, and a replay with its rule is
   )
   expect(all(links)).toHaveLength(4)
   expect(document.activeElement?.textContent).toBe('Leader Completeness is broken.')
-  expect(textsOf(links)[0]).toContain('leads without x=2')
+  expect(textsOf(links)[0]).toContain('leads without the committed x=2')
   const panel = await one('[aria-label=Inspector]')
   expect(panel.textContent.match(/(wins|leads) term 5|Why:/gu)).toEqual(['wins term 5'])
 
@@ -45,7 +47,7 @@ it('the causes of one broken rule lead on to the next broken rule', async () => 
   const scenario = ruleScenarios('oneVotePerTerm').off
   const { user, press } = await openApp('#/sandbox', { scenario })
   await user.click(await one('[data-testid=verdict-invariants] button'))
-  await sees('Terms and Votes: ')
+  await sees('“Terms and Votes” is broken.')
   await press('Broken later: Election Safety')
   await sees('Election Safety: ')
   await becomes(() => textsOf('[data-testid=verdict-invariants]'), ['2 safety rules broken'])
@@ -225,4 +227,60 @@ it('each of two entries that one event commits has its own causes', async () => 
       expect.stringContaining(`S1 appends ${command} to its own log`),
     )
   }
+})
+
+it('an event that a link tells still leads to the entry that it is about', async () => {
+  const scenario = `${elected}put A x=1 @S1\nsettle`
+  const { cluster, viewStore, press } = await openApp('#/sandbox', { scenario })
+  const commit = (await cluster.events(1, 1000)).find(({ applied }) =>
+    applied.decisions.some(({ type }) => type === 'committed'),
+  )
+  lookAtEvent(viewStore, commit?.event ?? 0)
+  await one(links)
+  expect((await one('[aria-label=Inspector]')).textContent.match(/S1 commits/gu)).toHaveLength(1)
+  await press('Show S1’s entry 1')
+  expect(viewStore.getState().selection).toEqual({ type: 'entry', server: 'S1', index: 1 })
+})
+
+/** Lets no search for a chain end. Returns a function that tells, for each search, whether it has been stopped. */
+function holdSearches(): () => readonly boolean[] {
+  const search = vi.spyOn(chain, 'chainOf').mockReturnValue(new Promise(() => {}))
+  onTestFinished(() => search.mockRestore())
+  return () =>
+    search.mock.calls.map((call) => {
+      try {
+        call[4]?.onSlice?.()
+        return false
+      } catch {
+        return true
+      }
+    })
+}
+
+it('an event has no sentences while its chain is searched, and another choice stops the search', async () => {
+  const stopped = holdSearches()
+  const { cluster, viewStore } = await openApp('#/sandbox', { scenario: elected })
+  const win = (await cluster.events(1, 1000)).find(({ applied }) =>
+    applied.decisions.some(({ type }) => type === 'becameLeader'),
+  )
+  lookAtEvent(viewStore, win?.event ?? 0)
+  await sees('Looking for the causes…')
+  expect(all('[aria-label=Inspector] ul')).toEqual([])
+  await becomes(stopped, [false])
+  lookAtEvent(viewStore, 1)
+  await becomes(stopped, [true, false])
+  select(viewStore, null)
+  await becomes(stopped, [true, true])
+})
+
+it('a closed panel stops the search for a mistake, unless the story waits for it too', async () => {
+  const stopped = holdSearches()
+  const scenario = ruleScenarios('oneVotePerTerm').off
+  const { user, viewStore, press } = await openApp('#/sandbox', { scenario })
+  await becomes(stopped, [false])
+  await user.click(await one('[data-testid=verdict-invariants] button'))
+  await press('Broken later: Election Safety')
+  await becomes(stopped, [false, false])
+  select(viewStore, null)
+  await becomes(stopped, [false, true])
 })

@@ -23,14 +23,14 @@ export function useEvent(event: number): SeenEvent | null | undefined {
 
 /**
  * Calls `read` again for each key and each version of a branch that is shown, but not for a null key. Undefined until it
- * has answered, null if it has failed.
+ * has answered, null if it has failed. The signal aborts once the answer is no longer wanted.
  */
 export function useReadInBranch<T>(
   key: string | null,
-  read: () => Promise<T | null>,
+  read: (signal: AbortSignal) => Promise<T | null>,
 ): T | null | undefined {
   const version = useFrameStore(useStores().debugStore, shownVersion)
-  return useAsync(key === null ? null : [version, key], () => read().catch(() => null))
+  return useAsync(key === null ? null : [version, key], (signal) => read(signal).catch(() => null))
 }
 
 async function readEvent(cluster: Debugger, event: number): Promise<SeenEvent | null> {
