@@ -28,9 +28,9 @@ export async function tellCauses(
   }
   const branch = { id: run.header.run, timeline, earliest: first.count }
   const links = await chainOf(source, branch, run.moment, { invariant })
-  const lines = links.map(({ event, sentence, mistake }) =>
+  const lines = links.map(({ event, sentence, proof, mistake }) =>
     mistake === undefined
-      ? `${event} ${capital(sentence)}\n`
+      ? `${event} ${capital(sentence)}${proof === undefined ? '' : ` ${proof}`}\n`
       : `${event} The mistake: ${sentence} ${mistake.reason}\n`,
   )
   return `Why ${invariant} is broken, the latest cause first:\n${lines.join('')}\n`

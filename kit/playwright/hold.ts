@@ -21,8 +21,12 @@ export class Gate {
 export function holdOf(fault: Fault, gate: Gate, timeoutMs: number): Hold {
   const untilHeld = () =>
     new Promise<void>((resolve, reject) => {
-      const late = new Error(`No routed request or reply was held within ${timeoutMs / 1000} s.`)
-      const timer = setTimeout(() => reject(late), timeoutMs)
+      const timer = setTimeout(() => {
+        const why = gate.isTaken
+          ? 'The request has no reply yet.'
+          : 'No request has matched both the pattern of route and the method of this hold.'
+        reject(new Error(`Nothing was held within ${timeoutMs / 1000} s. ${why}`))
+      }, timeoutMs)
       void gate.reached.promise.then(resolve).finally(() => clearTimeout(timer))
     })
   const undo = async () => {

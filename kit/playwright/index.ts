@@ -68,7 +68,7 @@ export interface ClusterFixtures {
   readonly raft: ClusterOptions
   /** A cluster in the test's `page`. No other test sees it. */
   readonly cluster: Cluster
-  /** A cluster in a browser context of its own. `page`, its clock and the snapshot of a failure stay yours. */
+  /** A cluster in a browser context of its own. `page`, its clock, its trace and the snapshot of a failure stay yours. */
   readonly backend: Cluster
   /** Opens a further cluster in a tab of its own. With the `name` of one whose page was closed, such as `main`, that one goes on. */
   readonly another: (options?: Another) => Promise<Cluster>
@@ -168,6 +168,9 @@ const optionNames = [
 async function pageInOwnContext(browser: Browser, contexts: BrowserContext[]): Promise<Page> {
   const context = await browser.newContext({ offline: false, javaScriptEnabled: true })
   contexts.push(context)
+  // Playwright traces every context, and fails if a trace has ended early. So this one goes on, but without pictures.
+  await context.tracing.stop()
+  await context.tracing.start({ screenshots: false, snapshots: false })
   return context.newPage()
 }
 

@@ -102,6 +102,7 @@ export function withCallers(error: Error, callers: readonly Location[]): Error {
 export function titleOf(name: string, values: readonly unknown[]): string {
   const words = values.map((value) => {
     if (typeof value === 'string') return value
+    if (typeof value === 'function') return 'function'
     if (isContext(value)) return 'context'
     return isPage(value) ? 'page' : inspect(value, { breakLength: Infinity })
   })
