@@ -1,3 +1,4 @@
+import type { Learn } from './pages/learn'
 import { lessonFile } from './pages/lesson-file'
 import { expect, test } from './pages/test'
 
@@ -137,6 +138,52 @@ for (const viewport of [
     // One drawing is scaled to every window, so its parts may be up to 50 pixels away.
     expect(picture).toEqual(early.picture.map((place) => expect.closeTo(place, -2)))
     expect(early.rowsWithWords).toBeGreaterThanOrEqual(rowsWithWords)
+  })
+
+for (const address of ['#/demo/write', '#/learn/in-15-minutes'])
+  test(`the keyboard’s focus stays on Back when the app takes over ${address}`, async ({
+    page,
+    learn,
+  }) => {
+    const sendApp = await learn.delayApp()
+    await page.goto(`./?speed=0${address}`, { waitUntil: 'commit' })
+    const first = await learn.sentence.innerText()
+    await learn.earlyButton('Next').press('Enter')
+    await learn.earlyButton('Back').focus()
+    // The still is drawn anew, as when its font arrives.
+    await page.evaluate(() => dispatchEvent(new Event('resize')))
+    await expect(learn.earlyButton('Back')).toBeFocused()
+
+    sendApp()
+    await expect(learn.earlyText).toHaveCount(0)
+    await page.keyboard.press('Enter')
+    await expect(learn.sentence).toHaveText(first)
+  })
+
+for (const [name, act] of Object.entries({
+  'a click on Next': (learn: Learn) => learn.earlyButton('Next').click(),
+  'Enter on Next': (learn: Learn) => learn.earlyButton('Next').press('Enter'),
+  'a click beside the focused Back': async (learn: Learn) => {
+    await learn.earlyButton('Next').press('Enter')
+    await learn.earlyButton('Back').focus()
+    await learn.earlyHeading.click()
+  },
+}))
+  test(`after ${name} and a turn back in a still, Space turns the app forward`, async ({
+    page,
+    learn,
+    view,
+  }) => {
+    const sendApp = await learn.delayApp()
+    await page.goto('./?speed=0#/demo/write', { waitUntil: 'commit' })
+    await learn.turnEarly('Next', 'Client A asks for')
+    await act(learn)
+    await page.keyboard.press('ArrowLeft')
+
+    sendApp()
+    await expect(learn.earlyText).toHaveCount(0)
+    await page.keyboard.press('Space')
+    await view.expectFrame(/Two of five are not enough/u)
   })
 
 test('an early exercise takes no notes before it can keep them', async ({ page, learn }) => {

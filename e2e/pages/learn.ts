@@ -147,6 +147,15 @@ export class Learn {
     return this.earlyText.getByLabel(label)
   }
 
+  get earlyHeading(): Locator {
+    return this.earlyText.getByRole('heading')
+  }
+
+  /** That of a lesson or a demo, in a still or in the app. */
+  get sentence(): Locator {
+    return this.page.locator('[data-sentence]')
+  }
+
   get earlyStage(): Locator {
     return this.earlyText.locator('[data-stage]')
   }

@@ -25,7 +25,7 @@ export interface Drawing {
 }
 
 export interface Pager {
-  /** Presses the app's button in the place of the one that has waited for it. */
+  /** Gives the app's buttons the keyboard's focus, and the press that has waited for them. */
   handOver(root: Element): void
 }
 
@@ -48,8 +48,14 @@ const turns: Readonly<Record<string, number>> = {
   ' ': 1,
 }
 
-/** The buttons whose press is passed on to the app. They have the same order there. */
-const passedOn = '[data-what-if], fieldset button, [data-next]'
+/**
+ * The buttons whose focus and press are passed on to the app. They have the same order there.
+ * The last one comes first, so that Back and Next have the same places in a step with answers.
+ */
+function buttonsIn(page: Element): readonly HTMLElement[] {
+  const buttons = '[data-what-if], fieldset button, [data-back], [data-next]'
+  return [...page.querySelectorAll<HTMLElement>(buttons)].toReversed()
+}
 
 /** Shows stills in an element, and turns them by Back, Next and a clicker's keys. Any other button says that it waits. */
 export function startPager(frame: HTMLElement, stills: Stills, options: PagerOptions): Pager {
@@ -57,22 +63,29 @@ export function startPager(frame: HTMLElement, stills: Stills, options: PagerOpt
   const [page, status] = [frame.appendChild(document.createElement('div')), addStatus(frame)]
   let index = options.first
   let pressed = -1
-  const redraw = () => draw(page, stills.markup, stills.steps[index])
+  let focused = -1
+  const placeOf = (element: EventTarget | null) =>
+    buttonsIn(page).findIndex((button) => button === element)
 
+  function redraw(): void {
+    draw(page, stills.markup, stills.steps[index])
+    buttonsIn(page)[focused]?.focus({ preventScroll: true })
+  }
   function turn(by: number): void {
+    // An answer that waits is not replaced by Next.
     if (by > 0 && stills.steps[index]?.needsApp === true)
-      return wait(page.querySelector('[data-next]'))
+      return wait(buttonsIn(page)[pressed] ?? page.querySelector('[data-next]'))
     if (stills.steps[index + by] === undefined) return
-    const hadFocus = page.contains(document.activeElement)
     index += by
     pressed = -1
     redraw()
+    // Its button may be gone or disabled in this step.
+    if (!page.contains(document.activeElement)) focused = -1
     status.say(page.querySelector('[data-sentence]')?.textContent ?? '', false)
-    if (hadFocus) page.querySelector<HTMLElement>(by > 0 ? '[data-next]' : '[data-back]')?.focus()
     onTurn(index)
   }
   function wait(button: Element | null): void {
-    pressed = button === null ? -1 : [...page.querySelectorAll(passedOn)].indexOf(button)
+    pressed = placeOf(button)
     status.say('One moment: this needs the rest of the page, which is still loading.', true)
   }
   function onClick({ target }: MouseEvent): void {
@@ -81,15 +94,17 @@ export function startPager(frame: HTMLElement, stills: Stills, options: PagerOpt
     else if (button?.matches('[data-next]') === true) turn(1)
     else if (button !== null) wait(button)
   }
+  /** After a click, Enter and Space turn forward, as in the app. So only the keyboard's focus is kept. */
+  function onFocusIn({ target }: FocusEvent): void {
+    focused = target instanceof Element && target.matches(':focus-visible') ? placeOf(target) : -1
+  }
+  function handOver(root: Element): void {
+    const buttons = buttonsIn(root)
+    buttons[focused]?.focus({ preventScroll: true })
+    buttons[pressed]?.click()
+  }
   function onKeyDown(event: KeyboardEvent): void {
-    const { altKey, ctrlKey, metaKey, shiftKey, target } = event
-    const key = keyOf(event)
-    const isOnControl = target instanceof Element && target.matches('button, a')
-    const isPressing = isOnControl && (key === 'Enter' || key === ' ')
-    // In a lesson, up and down scroll a text that is too long.
-    const isScrolling = /^Arrow(Up|Down)$/u.test(key) && page.querySelector('[data-talk]') === null
-    const hasModifier = altKey || ctrlKey || metaKey || shiftKey
-    const by = hasModifier || isPressing || isScrolling ? undefined : turns[key]
+    const by = turnOf(event, page)
     if (by === undefined || hasApp()) return
     event.preventDefault()
     event.stopImmediatePropagation()
@@ -98,12 +113,26 @@ export function startPager(frame: HTMLElement, stills: Stills, options: PagerOpt
 
   redraw()
   page.addEventListener('click', onClick, { signal })
+  page.addEventListener('focusin', onFocusIn, { signal })
+  page.addEventListener('pointerdown', () => (focused = -1), { signal })
   addEventListener('keydown', onKeyDown, { signal, capture: true })
   addEventListener('resize', redraw, { signal })
   // Text changes its size when its font arrives. Not every document has fonts.
   const { fonts } = document as Partial<Document>
   fonts?.addEventListener('loadingdone', redraw, { signal })
-  return { handOver: (root) => root.querySelectorAll<HTMLElement>(passedOn)[pressed]?.click() }
+  return { handOver }
+}
+
+/** By how many steps a key turns. Undefined if the browser handles it as usual. */
+function turnOf(event: KeyboardEvent, page: Element): number | undefined {
+  const { altKey, ctrlKey, metaKey, shiftKey, target } = event
+  const key = keyOf(event)
+  const isOnControl = target instanceof Element && target.matches('button, a')
+  const isPressing = isOnControl && (key === 'Enter' || key === ' ')
+  // In a lesson, up and down scroll a text that is too long.
+  const isScrolling = /^Arrow(Up|Down)$/u.test(key) && page.querySelector('[data-talk]') === null
+  const hasModifier = altKey || ctrlKey || metaKey || shiftKey
+  return hasModifier || isPressing || isScrolling ? undefined : turns[key]
 }
 
 /** A line for screen readers, which can also be shown above the page. */
