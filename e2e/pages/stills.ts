@@ -51,7 +51,8 @@ async function answerEarly(page: Page, site: string): Promise<void> {
   const asked = election.position('one-vote')
   const sendApp = await openWithoutApp(page, `${site}#/learn/first-leader/one-vote`)
   await learn.earlyButton(election.right(asked)).click()
-  // This must not replace the answer that waits.
+  // Neither of these may replace the answer that waits.
+  await learn.earlyButton('Tools').click()
   await page.keyboard.press('PageDown')
   await expect(learn.earlyWait).toHaveCSS('opacity', '1')
 

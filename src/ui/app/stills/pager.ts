@@ -85,7 +85,8 @@ export function startPager(frame: HTMLElement, stills: Stills, options: PagerOpt
     onTurn(index)
   }
   function wait(button: Element | null): void {
-    pressed = placeOf(button)
+    const place = placeOf(button)
+    if (place >= 0) pressed = place
     status.say('One moment: this needs the rest of the page, which is still loading.', true)
   }
   function onClick({ target }: MouseEvent): void {
