@@ -151,7 +151,7 @@ export class Learn {
     return this.earlyText.getByRole('heading')
   }
 
-  /** That of a lesson or a demo, in a still or in the app. */
+  /** The sentence of a lesson or a demo, in a still or in the app. */
   get sentence(): Locator {
     return this.page.locator('[data-sentence]')
   }

@@ -50,7 +50,7 @@ const turns: Readonly<Record<string, number>> = {
 
 /**
  * The buttons whose focus and press are passed on to the app. They have the same order there.
- * The last one comes first, so that Back and Next have the same places in a step with answers.
+ * They are counted from the end, so that Back and Next keep their index when a step has answers.
  */
 function buttonsIn(page: Element): readonly HTMLElement[] {
   const buttons = '[data-what-if], fieldset button, [data-back], [data-next]'
@@ -72,14 +72,14 @@ export function startPager(frame: HTMLElement, stills: Stills, options: PagerOpt
     buttonsIn(page)[focused]?.focus({ preventScroll: true })
   }
   function turn(by: number): void {
-    // An answer that waits is not replaced by Next.
+    // At a question, Next would show the right answer. It doesn't replace the visitor's own, which waits.
     if (by > 0 && stills.steps[index]?.needsApp === true)
       return wait(buttonsIn(page)[pressed] ?? page.querySelector('[data-next]'))
     if (stills.steps[index + by] === undefined) return
     index += by
     pressed = -1
     redraw()
-    // Its button may be gone or disabled in this step.
+    // The focused button may be gone or disabled in this step.
     if (!page.contains(document.activeElement)) focused = -1
     status.say(page.querySelector('[data-sentence]')?.textContent ?? '', false)
     onTurn(index)

@@ -31,7 +31,7 @@ export async function prepareOpening(
   const aside = openStores(openSimulatedCluster(emptyHeader), {})
   await aside.cluster.open(run)
   await aside.cluster.goTo(questionEvent)
-  // With the page's view, a first click selects as any other does.
+  // The still shares the page's view store, so that a click in it selects a server or an entry.
   const still = { ...stillOf(aside, null), viewStore }
   openings.set(cluster, { still, event: run.moment, questionEvent })
   await aside.cluster.close()
