@@ -159,11 +159,12 @@ export class Screen {
     await this.item(item).click()
   }
 
-  /** Begins a “what if” of the demo that is shown. */
+  /** Begins a “what if” of the demo that is shown, and waits for its history entry, which may come after its picture. */
   async whatIfCrashes(server: string): Promise<void> {
     // A still's button may give way to the app's between the focus and the key, which then turns the page.
     await this.page.locator('#root').locator(this.button('What if…')).press('Enter')
     await this.act('Crash', `Crash ${server}`)
+    await expect(this.page).toHaveURL(/[?&]try=/u)
   }
 
   /** The four menus of What if… and Try it. */
