@@ -21,6 +21,7 @@ test('axe finds nothing in light and dark, and one voice speaks', async ({ raft,
 
   await raft.pause()
   await view.server(leader.id).click()
+  await expect(view.text('currentTerm').first()).toBeVisible()
   for (const { name, viewport } of sizes.toReversed())
     await test.step(`paused with a selection, on a ${name}`, async () => {
       await raft.page.setViewportSize(viewport)
@@ -61,6 +62,7 @@ test.describe('a phone', () => {
     await debug.fire('S5')
     expect(await raft.server('S5')).toMatchObject({ role: 'candidate' })
     await expect(view.roles('candidate')).toHaveCount(2)
+    await expect(byHand.row(/RequestVote/u).first()).toBeVisible()
 
     expect(await view.cutOffWords()).toEqual([])
     expect(await view.smallTargets(44)).toEqual([])
