@@ -62,6 +62,7 @@ test('a demo keeps its frame through a reload and the browser’s Back', async (
   await raft.page.reload()
   await view.expectFrame(second)
   await view.whatIfCrashes('S3')
+  await expect(raft.page).toHaveURL(whatIf)
   await raft.page.goBack()
   await view.expectFrame(second)
   await raft.page.goBack()
@@ -77,6 +78,7 @@ test('the way back from a “what if” survives reloads, also while it is being
   await view.press('PageDown')
   await view.expectFrame(second)
   await view.whatIfCrashes('S3')
+  await expect(raft.page).toHaveURL(whatIf)
   const address = raft.page.url()
   for (let reloads = 0; reloads < 2; reloads++) {
     if (reloads === 0) {
@@ -103,6 +105,7 @@ test('a second tab opens a copy of a “what if” by its address', async ({
   await raft.visit('./?speed=1#/demo/split-vote')
   await view.expectFrame(question)
   await view.whatIfCrashes('S3')
+  await expect(raft.page).toHaveURL(whatIf)
 
   // The first tab may still be writing it.
   await expect(async () => {
