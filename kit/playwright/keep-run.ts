@@ -14,9 +14,9 @@ import {
 import { verifyRun } from '../../src/runtime/recording/verify-run'
 import { storyOfRun } from '../../src/playground/sharing/lesson/run-lesson'
 import { shareAsLink } from '../../src/playground/sharing/share-run'
-import type { StoryStep } from '../../src/playground/story/story-step'
 import { tellCauses } from './causes'
 import { momentOfError, type TestStep } from './steps'
+import { storyText } from './story-text'
 import { firstViolation, historyPicture } from './verdicts'
 import type { Watched } from './watched'
 
@@ -70,7 +70,7 @@ export async function keepRun(
   await attach(
     'what-happened.txt',
     'text/plain',
-    escapeControls(causes, '\n') + tell(story, lines, moment),
+    escapeControls(causes, '\n') + storyText(story, lines, moment),
   )
   const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
   annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
@@ -99,22 +99,6 @@ function linesOf(steps: readonly TestStep[], run: string): readonly TestStepLine
     event = Math.max(event, own)
     return { event, text: `${place}  ${title}` }
   })
-}
-
-/** The run's story, one line for each step with its event. The test's steps stand between them. */
-function tell(story: readonly StoryStep[], steps: readonly TestStepLine[], moment: number): string {
-  const lines = [
-    ...story.map(({ event, title, sentence }) => ({
-      event,
-      text: `${event} ${sentence.startsWith(title) ? '' : `${title}: `}${sentence}`,
-    })),
-    ...steps.map(({ event, text }) => ({ event, text: `> ${text}` })),
-    { event: moment, text: `=== The saved run opens here, at event ${moment}. ===` },
-  ]
-  return lines
-    .toSorted((a, b) => a.event - b.event)
-    .map(({ text }) => `${escapeControls(text, '')}\n`)
-    .join('')
 }
 
 function pageWith(hash: string): string {
