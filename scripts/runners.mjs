@@ -100,8 +100,11 @@ function vitestFailures({ testResults }) {
 function playwrightFailures({ specs, suites = [] }) {
   const failures = suites.flatMap(playwrightFailures)
   for (const { ok, file, title, tests } of specs) {
-    const error = tests[0]?.results.at(-1)?.error
-    if (!ok) failures.push(`${file} › ${title}: ${error?.message}`)
+    if (ok) continue
+    // Some tests of the kit fail on purpose, so the first error may be the expected one.
+    const errors = tests[0]?.results.at(-1)?.errors ?? []
+    for (const { message } of errors) failures.push(`${file} › ${title}: ${message}`)
+    if (errors.length === 0) failures.push(`${file} › ${title}: It was expected to fail.`)
   }
   return failures
 }
