@@ -28,3 +28,9 @@ it('tells a write in one line if the test does nothing between its commit and it
   expect(endWithReplyAt(committedAt - 1)).toEqual(['> reply', write.title])
   expect(endWithReplyAt(write.event)).toEqual([write.title, '> reply'])
 })
+
+it('tells a commit before the moment at which the test has failed', () => {
+  expect(storyText([write], [], committedAt)).toMatch(
+    /^\d+ A majority has x=3.*\n=== The saved run/,
+  )
+})
