@@ -4,7 +4,7 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 
-const maxFailures = 10
+const maxFailures = 30
 const maxFailureLength = 600
 
 /**
@@ -12,7 +12,7 @@ const maxFailureLength = 600
  * @property {number} passed
  * @property {number} failed
  * @property {number} skipped
- * @property {readonly string[]} [failures] for each failed test, its name and the start of its error
+ * @property {readonly string[]} [failures] the errors of failed tests, each after the name of its test
  * @typedef {'inherit' | number} Output where a stage's programs write: the terminal, or an open file
  * @typedef {object} Stage
  * @property {string} name
