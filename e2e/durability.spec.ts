@@ -1,6 +1,6 @@
 import { searchSize } from '../src/core/lib/testing/search-size'
 import type { Debug } from './pages/debug'
-import type { RaftPage } from './pages/raft-page'
+import { productionOptions, type RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
 test.use({ profile: 'kept' })
@@ -164,6 +164,7 @@ test('a script’s own cluster comes back after the end of the browser, and not 
 
 /** Goes on in real time. After a reload time is paused again, so that the test can look at what the disks brought back. */
 async function playFromStop(raft: RaftPage): Promise<void> {
+  await raft.setOptions(productionOptions)
   await raft.setSpeed(1)
   await raft.play()
   await raft.untilLeader()

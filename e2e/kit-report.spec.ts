@@ -163,6 +163,8 @@ test.describe('while time runs', () => {
     })
     await cluster.put('x', '0')
     await cluster.setOptions({ checkQuorum: false })
+    // With all three apart, nobody is elected, so it is the put that breaks the invariant.
+    await cluster.isolate('follower')
     const alone = await cluster.isolate('leader')
     await using _ = await cluster.without('majorityCommits')
     await cluster.put('x', '1', alone.server).catch(() => {})

@@ -47,7 +47,8 @@ test('faults of the leader', async ({ cluster }) => {
 
   await stepFromCalm(cluster, 'leadership is handed over', async () => {
     const { id } = await cluster.leader()
-    await cluster.transfer(id === 'S1' ? 'S2' : 'S1')
+    // A single transfer fails if its target is late.
+    await cluster.elect(id === 'S1' ? 'S2' : 'S1')
     await expect(cluster).toHaveLeader({ not: id })
   })
 
@@ -178,7 +179,8 @@ test('changes of the members', async ({ cluster }) => {
     await expect(cluster).toCommit()
     const { id } = await cluster.leader()
     const load = await cluster.load({ commands: 60 })
-    await cluster.removeServer(id)
+    // The load may cause an election, during which the change is refused.
+    await expect(() => cluster.removeServer(id)).toPass()
     await expect(cluster).toHaveLeader({ not: id })
     await load.finish()
   })
@@ -205,7 +207,9 @@ test('without a rule of Raft its invariant breaks', async ({ cluster }) => {
 })
 
 test('several clusters know nothing of each other', async ({ cluster, another }) => {
-  const other = await another({ servers: 3 })
+  // Two clusters in real time can starve each other on a busy machine.
+  await cluster.setSpeed(0.25)
+  const other = await another({ servers: 3, speed: 0.25 })
   await cluster.put('x', 'here')
   await other.put('x', 'there')
   await expect(cluster).toHold('x', 'here')

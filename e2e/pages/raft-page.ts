@@ -25,6 +25,9 @@ export type { RaftState, ServerState }
 /** How long to wait for a state. Only there to catch a hang, since the machine may be busy. */
 const patienceMs = 60_000
 
+/** In real time a busy machine delays heartbeats. With the paper's Raft, each delay would cost an election. */
+export const productionOptions = { preVote: true, checkQuorum: true }
+
 /** A browser tab with the playground. Most methods call `window.raft`. */
 export class RaftPage {
   readonly page: Page
@@ -51,13 +54,12 @@ export class RaftPage {
 
   /**
    * Opens the page and waits until all servers run. Speed 1 is real time, and 0 is paused time, in which no timer
-   * fires. In real time a busy machine delays heartbeats, so the servers run as in production: with the paper's Raft,
-   * each delay would cost an election.
+   * fires. If time runs, the servers have the options of production.
    */
   async open({ speed = 1 }: { readonly speed?: number } = {}): Promise<void> {
     await this.page.goto(`./?speed=${speed}`)
     await this.ready()
-    if (speed > 0) await this.setOptions({ preVote: true, checkQuorum: true })
+    if (speed > 0) await this.setOptions(productionOptions)
   }
 
   /**
@@ -118,6 +120,7 @@ export class RaftPage {
   /** The same for a page that was opened in another way, for example by a link. */
   async openedWithLeader(): Promise<ServerState> {
     await this.ready()
+    await this.setOptions(productionOptions)
     return this.untilLeader()
   }
 
