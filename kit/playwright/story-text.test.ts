@@ -19,7 +19,7 @@ function endWithReplyAt(event: number) {
 }
 
 it('tells a commit before a reply that comes before the followers learn of it', () => {
-  const expected = ['A majority has x=3', '> reply', write.title]
+  const expected = ['A majority has x=3', '> reply', `(summary) ${write.title}`]
   expect(endWithReplyAt(committedAt)).toEqual(expected)
   expect(endWithReplyAt(write.event - 1)).toEqual(expected)
 })

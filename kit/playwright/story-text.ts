@@ -12,7 +12,7 @@ export function storyText(
     ...testSteps.map(({ event, text }) => ({ event, text: `> ${text}` })),
     { event: moment, text: `=== The saved run opens here, at event ${moment}. ===` },
   ]
-  const storyLines = story.flatMap((step) => partsOf(step, testLines)).map(lineOf)
+  const storyLines = story.flatMap((step) => linesOf(step, testLines))
   return [...storyLines, ...testLines]
     .toSorted((a, b) => a.event - b.event)
     .map(({ text }) => `${escapeControls(text, '')}\n`)
@@ -21,15 +21,18 @@ export function storyText(
 
 /**
  * A step may go on after the event that decides it: that of a write ends when the followers learn of its commit. If the
- * test goes on in between, that event gets a line of its own, so that a commit stands before its reply.
+ * test goes on in between, that event gets a line of its own, so that a commit stands before its reply. The step's
+ * line is then marked as a summary, or it would read like a second command.
  */
-function partsOf(step: StoryStep, testLines: readonly TestStepLine[]): readonly Substep[] {
+function linesOf(step: StoryStep, testLines: readonly TestStepLine[]): readonly TestStepLine[] {
   const { whyEvent = step.event, substeps = [] } = step
   const decision = substeps.find(({ event }) => event === whyEvent)
   const isInterrupted = testLines.some(({ event }) => whyEvent <= event && event < step.event)
-  return decision !== undefined && isInterrupted ? [decision, step] : [step]
+  if (decision === undefined || !isInterrupted) return [lineOf(step)]
+  return [lineOf(decision), lineOf(step, '(summary) ')]
 }
 
-function lineOf({ event, title, sentence }: Substep): TestStepLine {
-  return { event, text: `${event} ${sentence.startsWith(title) ? '' : `${title}: `}${sentence}` }
+function lineOf({ event, title, sentence }: Substep, prefix = ''): TestStepLine {
+  const words = sentence.startsWith(title) ? sentence : `${title}: ${sentence}`
+  return { event, text: `${event} ${prefix}${words}` }
 }
