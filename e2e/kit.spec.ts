@@ -177,11 +177,14 @@ test('changes of the members', async ({ cluster }) => {
   await stepFromCalm(cluster, 'the leader is removed under load', async () => {
     // A leader changes the members only after it has committed an entry of its term.
     await expect(cluster).toCommit()
-    const { id } = await cluster.leader()
     const load = await cluster.load({ commands: 60 })
+    let removed = ''
     // The load may cause an election, during which the change is refused.
-    await expect(() => cluster.removeServer(id)).toPass()
-    await expect(cluster).toHaveLeader({ not: id })
+    await expect(async () => {
+      removed = (await cluster.leader()).id
+      await cluster.removeServer(removed)
+    }).toPass({ timeout: 60_000 })
+    await expect(cluster).toHaveLeader({ not: removed })
     await load.finish()
   })
 })
