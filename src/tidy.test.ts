@@ -103,7 +103,7 @@ const packages: Readonly<Record<string, RegExp>> = {
   valibot: /^src\/(?!core\/(lib|raft|kv|server|client))/,
   vitest: tests,
   xstate: /^src\/ui\/.+\/(use-|[\w-]+\.machine)/,
-  zustand: /^src\/(playground\/store|ui)\//,
+  zustand: /^src\/(runtime\/storage|playground\/store|ui)\//,
 }
 
 const isTest = (path: string) => tests.test(path)

@@ -1,0 +1,96 @@
+import { createStore } from 'zustand/vanilla'
+
+import { requestPersistence } from '../adapters/persistent-storage'
+
+/** Something that a person has made, and that the browser should keep. */
+export interface Work {
+  /** A later write with the same id replaces this one. */
+  readonly id: string
+  /** Completes "Not saved: …", as in `the branch “x”`. */
+  readonly what: string
+  /** Throws or rejects if the work is not stored. It is called again after a failure. */
+  readonly write: () => void | Promise<void>
+  /** The work as a file, if possible in a format that the app opens. */
+  readonly file: () => File | Promise<File>
+}
+
+/** The work whose last write has failed. The page shows it, and asks before it is left. */
+export const unsavedWork = createStore<readonly Work[]>(() => [])
+
+/** For each id, the asynchronous write whose result is awaited. An earlier one no longer counts. */
+const pendingWrites = new Map<string, Promise<void>>()
+
+/**
+ * Starts the write at once, and resolves to whether it has succeeded. A caller may ignore that, because failed work is
+ * listed in `unsavedWork`. It is tried again after the next successful write, and when the page is hidden or left.
+ * Asynchronous writes of one id may overlap, so `write` must keep them in order, as IndexedDB's transactions do.
+ */
+export async function saveWork(work: Work): Promise<boolean> {
+  requestPersistence()
+  const result = attempt(work)
+  const isSaved = typeof result === 'boolean' ? result : await result
+  if (isSaved) retryUnsaved()
+  return isSaved
+}
+
+/** Gives up the work with this id, because the user has deleted it. */
+export function withdrawWork(id: string): void {
+  pendingWrites.delete(id)
+  if (isUnsaved(id)) setUnsaved(unsavedWork.getState().filter((each) => each.id !== id))
+}
+
+function isUnsaved(id: string): boolean {
+  return unsavedWork.getState().some((each) => each.id === id)
+}
+
+/** A synchronous write is settled before this returns, because a page that is being left can't wait. */
+function attempt(work: Work): boolean | Promise<boolean> {
+  let written: void | Promise<void>
+  try {
+    written = work.write()
+  } catch {
+    return settle(work, false)
+  }
+  if (!(written instanceof Promise)) return settle(work, true)
+  pendingWrites.set(work.id, written)
+  const finish = (isSaved: boolean): boolean =>
+    pendingWrites.get(work.id) === written ? settle(work, isSaved) : isSaved
+  return written.then(
+    () => finish(true),
+    () => finish(false),
+  )
+}
+
+function settle(work: Work, isSaved: boolean): boolean {
+  if (isSaved) {
+    withdrawWork(work.id)
+    return true
+  }
+  pendingWrites.delete(work.id)
+  const listed = unsavedWork.getState()
+  const replaced = listed.map((each) => (each.id === work.id ? work : each))
+  setUnsaved(isUnsaved(work.id) ? replaced : [...listed, work])
+  return false
+}
+
+function retryUnsaved(): void {
+  for (const { id } of unsavedWork.getState()) {
+    // One write may save or replace other work of the list.
+    const work = unsavedWork.getState().find((each) => each.id === id)
+    if (work !== undefined && !pendingWrites.has(id)) void attempt(work)
+  }
+}
+
+/** The listeners exist only while work is unsaved, because `beforeunload` keeps a page out of Firefox's back/forward cache. */
+function setUnsaved(works: readonly Work[]): void {
+  unsavedWork.setState(works, true)
+  const setListener = works.length > 0 ? addEventListener : removeEventListener
+  setListener('visibilitychange', retryUnsaved)
+  setListener('pagehide', retryUnsaved)
+  setListener('beforeunload', askBeforeLeaving)
+}
+
+function askBeforeLeaving(event: Event): void {
+  retryUnsaved()
+  if (unsavedWork.getState().length > 0) event.preventDefault()
+}
