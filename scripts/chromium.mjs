@@ -22,8 +22,8 @@ export function findChromium() {
 }
 
 /**
- * Finds a Chromium or installs one: with apt if this is Debian and the user is root, else with Playwright,
- * which has two minutes. It sets `CHROMIUM_PATH`, so that nothing searches again.
+ * Finds a Chromium or installs one: with apt if this is Debian and the user is root, else with Playwright.
+ * It sets `CHROMIUM_PATH`, so that nothing searches again.
  *
  * @throws {Error} with one line that says what to install
  */
@@ -36,7 +36,7 @@ export function ensureChromium() {
   found ??= installWithPlaywright()
   if (found === null)
     throw new Error(
-      'No Chromium found: install Chrome or Chromium, or set CHROMIUM_PATH to one, then run again.',
+      'No Chromium that runs could be found or downloaded: install Chrome, Edge or Chromium, or set CHROMIUM_PATH to one, then run again.',
     )
   process.env['CHROMIUM_PATH'] = found
 }
@@ -85,12 +85,19 @@ function playwrightChromium() {
 
 /** @returns {string[]} */
 function systemChromiums() {
-  const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
+  const names = [
+    'chromium',
+    'chromium-browser',
+    'google-chrome',
+    'google-chrome-stable',
+    'microsoft-edge',
+  ]
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '')
   const onPath = names.flatMap((name) => folders.map((folder) => join(folder, name)))
   const onMac = [
     '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
     '/Applications/Chromium.app/Contents/MacOS/Chromium',
+    '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
   ]
   const onWindows = ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap((variable) => {
     const folder = process.env[variable]
@@ -98,6 +105,7 @@ function systemChromiums() {
     return [
       join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe'),
       join(folder, 'Chromium', 'Application', 'chrome.exe'),
+      join(folder, 'Microsoft', 'Edge', 'Application', 'msedge.exe'),
     ]
   })
   return [...onPath, ...onMac, ...onWindows]
@@ -130,8 +138,10 @@ function installWithApt() {
 function installWithPlaywright() {
   console.log("No Chromium found. Downloading Playwright's.")
   const cli = join(root, 'node_modules', 'playwright', 'cli.js')
-  const args = [cli, 'install', 'chromium']
-  spawnSync(process.execPath, args, { stdio: 'inherit', timeout: 120_000 })
+  // The tests launch the browser by its path, so they don't use Playwright's headless shell.
+  const args = [cli, 'install', '--no-shell', 'chromium']
+  // A slow line may take any time. Playwright itself gives up a download that stalls.
+  spawnSync(process.execPath, args, { stdio: 'inherit' })
   return findChromium()
 }
 
