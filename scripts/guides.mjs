@@ -34,6 +34,11 @@ export function checkGuides(project) {
   if (!outcomes.includes('passed')) throw new Error('No command was found in the guides.')
 }
 
+/** The guides' commands are written for bash. On Windows, a `bash` on the PATH may start WSL, which has another Node. */
+export function hasBash() {
+  return process.platform !== 'win32' && spawnSync('bash', ['--version']).status === 0
+}
+
 /** @typedef {{ outcome: 'passed' | 'skipped' | 'failed', detail: string }} Result */
 
 /**

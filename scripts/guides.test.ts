@@ -4,14 +4,14 @@ import { join } from 'node:path'
 
 import { expect, it, onTestFinished } from 'vitest'
 
-import { runPage } from './guides.mjs'
+import { hasBash, runPage } from './guides.mjs'
 import { root } from './install.mjs'
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const block = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n\n`
 const sh = (text: string) => block('sh', text)
 
-it.each([
+it.runIf(hasBash()).each([
   ['a file of the page', block('raft title="a.raft"', 'hb') + sh('grep hb a.raft'), 'passed'],
   ['a file that only a clone has', sh('cat examples/go/trace.go'), 'failed'],
   ['the same beside a placeholder', sh('cp examples/go/trace.go /path/to/lab'), 'failed'],
