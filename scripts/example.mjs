@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 
 import { launchOptions } from './chromium.mjs'
-import { checkGuides } from './guides.mjs'
+import { checkGuides, hasBash } from './guides.mjs'
 import { npm, root, temporaryFolder } from './install.mjs'
 
 /**
@@ -25,7 +25,8 @@ const clone = cloneWorkingTree()
 npm(['pack', '--loglevel=warn'], clone)
 const fromTarball = installExample('tarball', join(clone, `raft-playground-${version}.tgz`))
 await checkExample(fromTarball)
-checkGuides(fromTarball)
+if (hasBash()) checkGuides(fromTarball)
+else console.log('The commands of the guides are skipped, because they need bash.')
 const fromGit = installExample('git', `git+${pathToFileURL(clone).href}`)
 assert.deepEqual(installedFiles(fromGit), installedFiles(fromTarball))
 npm(['exec', '--no', '--', 'raft-playground', '--version'], fromGit)
@@ -53,6 +54,8 @@ function installExample(name, source) {
   console.log(`\nInstalling from: ${name}`)
   const folder = join(scratch, name)
   cpSync(join(clone, 'examples', 'playwright'), folder, { recursive: true })
+  // As the guide says. Without this, npm 12 refuses a git URL.
+  if (source.startsWith('git+')) writeFileSync(join(folder, '.npmrc'), 'allow-git=root\n')
   const tools = ['@playwright/test', '@types/node', 'typescript']
   const pinned = tools.map((tool) => `${tool}@${devDependencies[tool]}`)
   npm(['install', '--save-dev', '--no-audit', '--no-fund', source, ...pinned], folder)

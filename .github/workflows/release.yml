@@ -1,5 +1,6 @@
 # Publishes the npm package when a version's tag is pushed. In npm's settings of the package, this workflow must be its
-# trusted publisher. The site is published from main, see site.yml. CONTRIBUTING.md has the steps of a release.
+# trusted publisher, and be allowed to run `npm publish`. The site is published from main, see site.yml.
+# CONTRIBUTING.md has the steps of a release.
 name: Release
 
 on:
