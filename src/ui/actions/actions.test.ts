@@ -260,7 +260,7 @@ describe('actions on the cluster', () => {
     ['crashAll', 'while all are down', ['Crash all', 'All servers have crashed.']],
     ['restartAll', 'while S2 can’t start', ['Restart all', { type: 'restart', server: 'S2' }, { type: 'restart', server: 'S4' }]],
     ['restartAll', 'while none is down', ['Restart all', 'No server has crashed.']],
-    ['halves', 'in the sample', ['Cut off the leader with a minority', partition('S1 S2', 'S3 S4 S5')]],
+    ['halves', 'in the sample', ['Cut off the leader with a minority', partition('S1', 'S2 S3 S4 S5')]],
     ['halves', 'with S1 as the only server', ['Cut off the leader with a minority', 'There is only one server.']],
     ['leaderAlone', 'without a leader', ['Leader alone', partition('S1', 'S2 S3 S4 S5')]],
     ['leaderAlone', 'with S1 as the only server', ['Leader alone', 'There is only one server.']],
@@ -285,7 +285,11 @@ describe('actions on the cluster', () => {
     ['halves', partition('S2 S1', 'S3 S4 S5')],
     ['leaderAlone', partition('S1', 'S2 S3 S4 S5')],
   ] as const)('%s puts the leader on the smaller side, also if it is the last server', (id, to) => {
-    const world = withServers(['S2', 'S3', 'S4', 'S5', 'S1'])
+    const { servers } = withServers(['S2', 'S3', 'S4', 'S5', 'S1'])
+    const world = {
+      ...sample,
+      servers: { ...servers, S4: { ...slotIn(sample, 'S5'), id: serverId('S4') } },
+    }
     expect(offerOf(actions.cluster[id], { world, isPaused: true }).requests).toEqual([to])
   })
 

@@ -1,7 +1,13 @@
-import { productionElections, type ServerId } from '../../core/raft/index'
+import {
+  hasQuorum,
+  isVoter,
+  productionElections,
+  votersOf,
+  type ServerId,
+} from '../../core/raft/index'
 import { defaultLinkRule, type LinkRule } from '../../core/server/links'
 import { nextServer } from '../../core/world/new-world'
-import { leaderOf, serversOf } from '../../core/world/queries'
+import { configurationIn, leaderOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
 import { offerOf, type Action } from './action'
@@ -11,6 +17,7 @@ import { popOut, whyNoPopOut } from './pop-out'
 import {
   crashOrRestart,
   isDown,
+  isFrozen,
   serverActions,
   whyNoLeader,
   whyNoOtherServer,
@@ -53,7 +60,7 @@ export const clusterActions = {
     label: 'Cut off the leader with a minority',
     searchLabel: 'Partition: cut off the leader with a minority',
     hint: 'Splits the servers in two, with the leader on the smaller side',
-    whyNot: ({ world }) => whyNoOtherServer(world),
+    whyNot: ({ world }) => whyNoOtherServer(world) ?? whyNoOtherVoter(world),
     requests: ({ world }) => [splitOff(world, minorityOf(world))],
   },
   leaderAlone: {
@@ -155,12 +162,26 @@ export const lossActions = {
   },
 } satisfies Readonly<Record<string, Action<LossSubject>>>
 
-/** The leader and the servers after it on the ring, as many as still leave a majority to the rest. Of two servers, one. */
+/**
+ * The leader and the running voters after it on the ring, as many as still let the other running voters elect a leader.
+ * If those are too few in any case, it is the leader alone. Without a leader, the first running voter takes its place.
+ */
 export function minorityOf(world: World): readonly ServerId[] {
-  const servers = serversOf(world)
-  const size = Math.max(1, Math.floor((servers.length - 1) / 2))
-  const chosen = leaderFirst(world).slice(0, size)
-  return servers.filter((id) => chosen.includes(id))
+  const configuration = configurationIn(world)
+  const voters = leaderFirst(world).filter((id) => {
+    const slot = world.servers[id]
+    return isVoter(configuration, id) && slot !== undefined && !isDown(slot) && !isFrozen(slot)
+  })
+  const minority = new Set([leaderOf(world) ?? voters[0] ?? serversOf(world)[0]])
+  for (const voter of voters) {
+    const remains = (id: ServerId) => voters.includes(id) && !minority.has(id) && id !== voter
+    if (hasQuorum(configuration, remains)) minority.add(voter)
+  }
+  return serversOf(world).filter((id) => minority.has(id))
+}
+
+function whyNoOtherVoter(world: World): string | null {
+  return votersOf(configurationIn(world)).length < 2 ? 'There is only one voter.' : null
 }
 
 export function isProduction({ options }: World): boolean {

@@ -211,7 +211,7 @@ export function whyNoOtherServer(world: World): string | null {
   return serversOf(world).length < 2 ? 'There is only one server.' : null
 }
 
-function isFrozen({ status }: ServerSlot): boolean {
+export function isFrozen({ status }: ServerSlot): boolean {
   return status === 'frozen'
 }
 
