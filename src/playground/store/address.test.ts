@@ -8,7 +8,10 @@ import { navigate, setPresenting } from './navigate'
 import { debugPage, lessonPage } from '../../route'
 import { createViewStore } from './selection-store'
 
-afterEach(() => vi.unstubAllGlobals())
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.useRealTimers()
+})
 
 /** A tab with a history in memory. `act` waits until the address is written. */
 function openTab(fragment: string, saved: unknown = null) {
@@ -27,8 +30,8 @@ function openTab(fragment: string, saved: unknown = null) {
     get state() {
       return entries[index]?.state
     },
-    pushState: (state: unknown) =>
-      (entries = [...entries.slice(0, ++index), { href: location.href, state }]),
+    pushState: (state: unknown, _: string, href = location.href) =>
+      (entries = [...entries.slice(0, ++index), { href: (location.href = href), state }]),
     replaceState: (state: unknown, _: string, href: string) =>
       (entries[index] = { href: (location.href = href), state }),
     back: () => queueMicrotask(() => go(-1)),
@@ -79,6 +82,45 @@ it('the steps of a lesson are one entry, which keeps the answers', async () => {
   await act(() => navigate(view, lessonPage('other')))
   expect(addresses()).toEqual(['?present=#/learn/figure-8/three', '?present=#/learn/other'])
   expect((await back()).route).toMatchObject({ name: 'figure-8', step: 'three', solved: ['two'] })
+})
+
+/** Makes the history throw, as WebKit's does after many writes. Returns a function that ends this, and lets time pass. */
+function refuseWrites(): () => void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  const refusals = (['pushState', 'replaceState'] as const).map((method) =>
+    vi.spyOn(history, method).mockImplementation(() => {
+      throw new DOMException('Too many writes.', 'SecurityError')
+    }),
+  )
+  return () => {
+    vi.advanceTimersByTime(5000)
+    for (const refusal of refusals) refusal.mockRestore()
+    vi.runAllTimers()
+  }
+}
+
+it('writes that the browser refuses reach their own entries later', async () => {
+  const { view, act, back, addresses } = openTab('#/learn/figure-8')
+  const allowWrites = refuseWrites()
+  await act(() =>
+    navigate(view, { page: 'lesson', name: 'figure-8', step: 'three', solved: ['two'], moves: [] }),
+  )
+  await act(() => navigate(view, lessonPage('other')))
+  await act(() => view.setState({ dialog: 'help' }))
+  allowWrites()
+  expect(addresses()).toEqual(['#/learn/figure-8/three', '#/learn/other', '#/learn/other'])
+  await back()
+  expect((await back()).route).toMatchObject({ name: 'figure-8', step: 'three', solved: ['two'] })
+})
+
+it('a refused write never reaches the entry that Back has led to', async () => {
+  const { view, act, back, addresses } = openTab('#/sandbox')
+  await act(() => navigate(view, lessonPage('figure-8')))
+  const allowWrites = refuseWrites()
+  await act(() => navigate(view, lessonPage('figure-8', 'three')))
+  await back()
+  allowWrites()
+  expect(addresses()).toEqual(['#/sandbox', '#/learn/figure-8'])
 })
 
 it('reads the answers that an earlier version has saved', () => {

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 
 import type { Request } from '../../core/world/request'
 import { addNotice, dismissNotices, type NoticeStore } from './cluster-store'
+import { currentEntry, dropWaitingWrites, pushEntry, replaceEntry } from './history-entry'
 import { withPage } from './navigate'
 import { formatRoute, isRouteLike, modeOf, parseRoute, whatIfIn, type Page } from '../../route'
 import { grains, type DialogName, type ViewState, type ViewStore } from './selection-store'
@@ -20,6 +21,7 @@ export function followAddress(view: ViewStore, notices: NoticeStore, isFrame = f
   let isDialogEntry = false
 
   function read(isFirst: boolean): void {
+    dropWaitingWrites()
     const saved = savedInEntry()
     const before = view.getState()
     // The entry of the site's bare address remembers the page that it showed.
@@ -52,11 +54,12 @@ export function followAddress(view: ViewStore, notices: NoticeStore, isFrame = f
     written = now
     const isMove = isAnotherPlace(before.route, now.route)
     if (isFrame) return saveInEntry({}, addressOf(formatRoute(now.route), now))
-    if (!isDialogEntry && (isMove || now.dialog !== null)) history.pushState(history.state, '')
+    if (!isDialogEntry && (isMove || now.dialog !== null)) pushEntry()
     isDialogEntry = now.dialog !== null || (isDialogEntry && !isMove)
     // The entry began as a copy of the last one, whose line and mapping are those of another trace.
     if (isMove) saveInEntry({ trace: {} })
-    save(now, now.route === before.route ? location.hash : formatRoute(now.route))
+    const { hash } = new URL(currentEntry().address)
+    save(now, now.route === before.route ? hash : formatRoute(now.route))
   }
 
   function save(state: ViewState, fragment: string): void {
@@ -108,7 +111,7 @@ function isAnotherPlace(from: Page, to: Page): boolean {
 }
 
 function addressOf(fragment: string, { route }: ViewState): string {
-  const address = new URL(location.href)
+  const address = new URL(currentEntry().address)
   address.hash = fragment
   const { searchParams } = address
   if (route.isPresenting && !searchParams.has('present')) searchParams.set('present', '')
@@ -168,18 +171,14 @@ const entrySchema = v.object({
 type Entry = Readonly<v.InferOutput<typeof entrySchema>>
 
 export function savedInEntry(): Entry {
-  return v.parse(entrySchema, { ...history.state })
+  return v.parse(entrySchema, currentEntry().state)
 }
 
 export function saveInEntry(
   change: { readonly [K in keyof Entry]?: Readonly<Entry[K]> },
-  address = location.href,
+  address = currentEntry().address,
 ): void {
-  try {
-    history.replaceState({ ...history.state, ...change }, '', address)
-  } catch {
-    // Browsers limit how often a page may call this. The next change writes the entry again.
-  }
+  replaceEntry({ state: { ...currentEntry().state, ...change }, address })
 }
 
 /** The page's notices are about the place that is left. The cluster's own, with positive ids, stay. */

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 
 import { RequestError } from '../../core/lib/request-error'
+import { saveInEntry } from '../../playground/store/address'
 import { speak } from '../../playground/store/spoken-store'
 import { useSpoken } from './use-spoken'
 
@@ -21,7 +22,7 @@ export function CopyLink({ link, className, attempt }: CopyLinkProps) {
       await navigator.clipboard.writeText(link)
     } catch {
       // The browser forbids it, or the page was loaded over plain HTTP.
-      history.replaceState(history.state, '', link)
+      saveInEntry({}, link)
       speak(blocked)
       throw new RequestError(blocked)
     }
