@@ -1,3 +1,5 @@
+import type { Page } from '@playwright/test'
+
 import { startHost } from '../scripts/tour/host.mjs'
 import {
   keptVersions,
@@ -5,8 +7,10 @@ import {
   shownVersion,
   untilActive,
   untilRegistered,
+  untilTakenOver,
   writeVersion,
 } from './pages/deploys'
+import type { Screen } from './pages/screen'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
 
@@ -48,10 +52,9 @@ test('a tab left open loads every part after several deploys, and its copy is de
   host.close()
 })
 
-test('a deploy arrives at once on a host that sends max-age=600 for every file', async ({
-  page,
-  view,
-}, { outputDir }) => {
+test('a deploy arrives at once on a host that sends max-age=600 for every file', async ({ page }, {
+  outputDir,
+}) => {
   const first = writeVersion('first', outputDir)
   const host = await startHost(first.folder)
   host.cacheControl = 'max-age=600'
@@ -64,12 +67,36 @@ test('a deploy arrives at once on a host that sends max-age=600 for every file',
   await page.goto(`${host.address}elsewhere`)
   await page.goto(`${host.address}?speed=0`)
   expect(await shownVersion(page)).toBe('second')
-  await untilActive(page, second)
-  await untilRegistered(page)
-
-  const third = writeVersion('third', outputDir)
-  host.deploy(third.folder)
-  await untilActive(page, third)
-  await expect(view.text('There is a new version of this page.').first()).toBeVisible()
   host.close()
 })
+
+const occasions: Readonly<Record<string, (page: Page, view: Screen) => Promise<unknown>>> = {
+  'goes to another page': (_, view) => view.pageLink('Demos').click(),
+  // Playwright's tabs are always visible.
+  'returns to the tab': (page) =>
+    page.evaluate(() => document.dispatchEvent(new Event('visibilitychange'))),
+}
+
+for (const [occasion, bringAbout] of Object.entries(occasions))
+  test(`an open tab offers a new version when the visitor ${occasion}`, async ({ page, view }, {
+    outputDir,
+  }) => {
+    const first = writeVersion('first', outputDir)
+    const host = await startHost(first.folder)
+    host.cacheControl = 'max-age=600'
+    await page.goto(`${host.address}?speed=0#/sandbox`)
+    await untilActive(page, first)
+    await untilRegistered(page)
+    const offer = view.text('There is a new version of this page.').first()
+    await expect(offer).toBeHidden()
+
+    const second = writeVersion('second', outputDir)
+    host.deploy(second.folder)
+    await bringAbout(page, view)
+    await untilTakenOver(page, second)
+    await expect(offer).toBeVisible()
+    await view.pageLink('Learn').click()
+    await view.button('Reload').click()
+    await expect.poll(() => shownVersion(page)).toBe('second')
+    host.close()
+  })

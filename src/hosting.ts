@@ -1,3 +1,5 @@
+import { newVersionStore } from './playground/store/new-version-store'
+import type { ViewStore } from './playground/store/selection-store'
 import { holdSharedLock } from './runtime/adapters/lock-web'
 import { keepThreadScripts } from './runtime/cluster/live/thread-scripts'
 
@@ -31,11 +33,8 @@ function loadFile(href: string): Promise<unknown> {
   })
 }
 
-/**
- * Makes the site work without a network from the next visit on. Calls the function if there is a new version, which the
- * next reload shows.
- */
-export async function keepOffline(onNewVersion: () => void): Promise<void> {
+/** Makes the site work without a network from the next visit on, and offers a new version once it is stored. */
+export async function keepOffline(view: ViewStore): Promise<void> {
   // Pages without https have no service workers, and frames without an origin may not ask for them.
   if (import.meta.env.DEV || origin === 'null' || !('serviceWorker' in navigator)) return
   // The service worker keeps the files of this version as long as a page holds this lock.
@@ -43,16 +42,31 @@ export async function keepOffline(onNewVersion: () => void): Promise<void> {
   const registration = await navigator.serviceWorker.register('./service-worker.js')
   // A hard reload bypasses the worker, which also serves `api/v1`.
   if (navigator.serviceWorker.controller === null) registration.active?.postMessage('claim')
-  registration.addEventListener('updatefound', () => {
-    const { installing } = registration
-    installing?.addEventListener('statechange', () => {
-      if (installing.state === 'activated')
-        isOutdated().then(
-          (is) => is && onNewVersion(),
-          () => {},
-        )
-    })
+  navigator.serviceWorker.addEventListener('controllerchange', () => {
+    isOutdated().then(
+      (isOffered) => newVersionStore.setState({ isOffered }),
+      () => {},
+    )
   })
+  lookForUpdates(registration, view)
+}
+
+const updateIntervalMs = 10 * 60_000
+
+/**
+ * By itself, a browser looks for a new service worker only when a page loads, or after a day. A new `#` is no page
+ * load. So this looks when the user comes back to the tab or goes to another page, and now and then.
+ */
+function lookForUpdates(registration: ServiceWorkerRegistration, view: ViewStore): void {
+  function look(): void {
+    // It rejects without a network.
+    if (!document.hidden) registration.update().catch(() => {})
+  }
+  document.addEventListener('visibilitychange', look)
+  view.subscribe(({ route }, before) => {
+    if (route.page !== before.route.page) look()
+  })
+  setInterval(look, updateIntervalMs)
 }
 
 /** Whether the site's page no longer names the script that contains this function. */

@@ -40,10 +40,15 @@ export function keptVersions(page: Page): Promise<string[]> {
   return page.evaluate(async () => (await caches.keys()).map((name) => name.replace(/^.* /, '')))
 }
 
-/** Waits until the service worker of this version has taken over. */
-export async function untilActive(page: Page, { name }: Version): Promise<void> {
+/** Makes the browser look for the service worker of this version, and waits until it has taken over. */
+export async function untilActive(page: Page, version: Version): Promise<void> {
   // The browser would look for a new one by itself, but only some seconds after a page has loaded.
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
+  await untilTakenOver(page, version)
+}
+
+/** Only waits, so the page must look for the new worker by itself. */
+export async function untilTakenOver(page: Page, { name }: Version): Promise<void> {
   await expect.poll(() => keptVersions(page)).toContain(name)
   await expect.poll(() => unloadedFiles(page)).toEqual([])
   const devTools = await page.context().newCDPSession(page)

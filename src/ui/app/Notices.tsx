@@ -9,6 +9,7 @@ import { CloseButton, Icon } from '../parts/Icon'
 import { lazy, Region } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { NewVersionOffer } from './NewVersionOffer'
 import styles from './Notices.module.css'
 import { StickinessOffer } from './StickinessOffer'
 
@@ -52,6 +53,7 @@ export function Notices() {
     >
       {!isLesson && !showsOtherServers && <Alarm />}
       {!isLesson && !showsOtherServers && <StickinessOffer key={place?.visit} />}
+      <NewVersionOffer />
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />
