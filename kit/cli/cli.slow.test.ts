@@ -49,15 +49,11 @@ describe('the exit code and the output of', () => {
     })
   })
 
-  it('two joined lessons with both recordings last', async () => {
-    const joined = readFileSync(
-      'src/runtime/scenario/testing/pasted/two-lessons-joined.raft',
-      'utf8',
-    )
-    const text = joined.replace(/^(recording .*\n)([^]*?)(?=^recording)/mu, '$2$1')
-    expect(await cli('run', file('joined.raft', text))).toMatchObject({
-      exitCode: 0,
-      stderr: expect.stringMatching(/joined\.raft:36:1: No step uses this recording/),
+  it('a lesson whose question has no right answer', async () => {
+    const text = 'cluster S1\nsay "Look."\nask "Who leads?"\nwrong S1 "It waits."'
+    expect(await cli('run', file('question.raft', text))).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringMatching(/question\.raft:3:1: This question has no right answer/),
     })
   })
 

@@ -10,9 +10,9 @@ import { wordsOf } from '../../src/runtime/scenario/language/print'
 import type { ScenarioError } from '../../src/runtime/scenario/language/reading'
 import type { Scenario, ScenarioLine } from '../../src/runtime/scenario/language/syntax'
 import { goalOf } from '../../src/course/lesson/lesson'
+import { mistakesInText } from '../../src/course/lesson/mistakes'
 import { progressIn } from '../../src/course/lesson/puzzle'
 import { scenarioHeader } from '../../src/runtime/scenario/run/first-world'
-import { recordingsOfEvents } from '../../src/runtime/scenario/run/recordings-of-events'
 import { runScenario, type ScenarioRun } from '../../src/runtime/scenario/run/run'
 import {
   transcriptOf,
@@ -72,9 +72,8 @@ async function scenarioReport(input: Input, isVerbose: boolean): Promise<Scenari
   const outcome = await runChecked(parsed.scenario, input)
   const { transcript, shortTranscript, failures, violations } = outcome
   const verdict = printable(verdictOf(parsed.scenario, outcome), Infinity)
-  const { warning } = recordingsOfEvents(parsed.scenario)
   return {
-    // Scenarios break invariants on purpose, so only expectations and goals decide the exit code.
+    // Scenarios break invariants on purpose, so only mistakes, expectations and goals decide the exit code.
     exitCode: failures.length > 0 ? 1 : 0,
     verdict,
     lines: [
@@ -83,7 +82,7 @@ async function scenarioReport(input: Input, isVerbose: boolean): Promise<Scenari
       transcriptText(isVerbose ? transcript : shortTranscript),
       ...violations.map((each) => `# This scenario breaks ${shownName(each)}: ${each.detail}`),
     ],
-    errors: (warning === null ? failures : [warning, ...failures]).map(located),
+    errors: failures.map(located),
     json: { transcript, failures, violations },
   }
 }
@@ -149,7 +148,8 @@ async function runChecked(scenario: Scenario, input: Input): Promise<Outcome> {
   const violations = forks
     .flatMap((fork) => checkRun({ ...fork, stood: [] }, input).violations)
     .filter((each, i, all) => all.findIndex(({ invariant }) => invariant === each.invariant) === i)
-  return { ...result, shortTranscript, failures: [...result.failures, ...missed], violations }
+  const failures = [...mistakesInText(scenario), ...result.failures, ...missed]
+  return { ...result, shortTranscript, failures, violations }
 }
 
 /** The messages that a step of bookkeeping sends are kept. They follow the step's own sentence. */

@@ -232,7 +232,7 @@ const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
     'The lines between two `say` lines are one step of a lesson. In a text, `{S1.term}` or any other key of `expect` stands for its value at that moment.',
-    'A step has at most one question. Its answers follow it, and the page mixes them unless they differ only in a number. An answer is a text, a log, or something to click: a server, a link, an entry or a message in flight.',
+    'A step has at most one question. Its answers follow it, `ask` and `order` need a `right` one, and the page mixes them unless they differ only in a number. An answer is a text, a log, or something to click: a server, a link, an entry or a message in flight.',
     '`step`, `look`, `show`, `hide` and `label` stand after the `say` line of their step. Before the first `say`, `show` and `hide` count from the start.',
     '`label` draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so add `drop` and `dup` lines. A `label` without settings ends it.',
     '`suppose` draws Figure 9: the servers that store an entry, and the voters of a supposed leader. With the part `logs`, it compares that leader’s log with that of a server in both groups. Nothing checks that it could be elected.',
@@ -324,7 +324,7 @@ const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
     'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. Line breaks in a recording or a text in straight quotation marks don’t matter, nor does a `>` before a line, so a lesson survives mail.',
-    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson has several recordings, the events of each must not go back. The page and `run` warn if events and recordings don’t fit together.',
+    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson has several recordings, the events of each must not go back. If events and recordings don’t fit together, the editor and `run` report an error.',
     '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
     'Other lines continue from the event, with time paused. A client of your own needs a `register` line there. The next `event` line returns to the recording.',
   ],
@@ -476,7 +476,7 @@ export const language: readonly LanguageSection[] = [
   {
     title: 'Mistakes',
     says: [
-      'The whole text is checked before its first line runs. Each mistake is reported with its line and column.',
+      'The whole text is checked before its first line runs. Each mistake is reported with its line and column. The editor of lessons also plays all steps, and lists the lines that fail.',
       'A line that can’t be carried out, as when no message matches, ends the run with the reason. A refused membership change doesn’t end it; check that with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
       'A file has at most 256 KiB and 5,000 lines of 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],

@@ -28,9 +28,9 @@ async function stepsOf(text: string): Promise<readonly string[]> {
   )
 }
 
-function warningIn(text: string) {
+function misfitIn(text: string) {
   const parsed = parseScenario(text)
-  return parsed.type === 'ok' ? recordingsOfEvents(parsed.scenario).warning : parsed.errors
+  return parsed.type === 'ok' ? recordingsOfEvents(parsed.scenario).misfit : parsed.errors
 }
 
 const [ofFirst, ofSecond] = [await stepsOf(first), await stepsOf(second)]
@@ -119,21 +119,19 @@ describe('lessons that were joined', () => {
     ['with recordings between', head + firstSteps + firstRecording + secondRecording + secondSteps],
   ])('each show their own pictures, %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual([...ofFirst, ...ofSecond])
-    expect(warningIn(text)).toBeNull()
+    expect(misfitIn(text)).toBeNull()
   })
 
-  it.each([
-    ['whole', firstSteps + secondSteps, 36],
-    ['cut so that the events still rise', 'event 11\nsay "One."\nevent 17\nsay "Two."\n', 12],
-  ])('get a warning if both recordings are last, %s', (_, steps, line) => {
-    expect(warningIn(head + steps + firstRecording + secondRecording)).toMatchObject({ line })
+  it('have a misfit if both recordings are last, and the events still rise', () => {
+    const steps = 'event 11\nsay "One."\nevent 17\nsay "Two."\n'
+    expect(misfitIn(head + steps + firstRecording + secondRecording)).toMatchObject({ line: 12 })
   })
 
   it.each([
     ['first', head + firstSteps + secondSteps + secondRecording, 23],
     ['second', first + secondSteps, 24],
-  ])('get a warning if the %s one has lost its recording', (_, text, line) => {
-    expect(warningIn(text)).toMatchObject({ line })
+  ])('have a misfit if the %s one has lost its recording', (_, text, line) => {
+    expect(misfitIn(text)).toMatchObject({ line })
   })
 
   it('may come in any order, and twice', async () => {
@@ -147,6 +145,11 @@ describe('lessons that were joined', () => {
       36,
     ],
     ['the last one has lost its recording', joined + firstSteps, 37],
+    [
+      'both recordings are last',
+      head + firstSteps + secondSteps + firstRecording + secondRecording,
+      23,
+    ],
   ])('are refused where the events start again, if %s', async (_, text, line) => {
     expect(await stepsOf(text)).toEqual([
       expect.stringMatching(`^Line ${line}: The event numbers start again`),
@@ -175,9 +178,9 @@ describe('a single lesson', () => {
     ['that is damaged', first + secondRecording.slice(0, 200)],
     ['above its steps', head + firstRecording + secondRecording + firstSteps],
     ['below its steps', head + firstRecording + firstSteps + secondRecording],
-  ])('only warns of a leftover recording %s', async (_, text) => {
+  ])('still plays with a leftover recording %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual(ofFirst)
-    expect(warningIn(text)).toMatchObject({ sentence: expect.stringMatching(/^No step uses/u) })
+    expect(misfitIn(text)).toMatchObject({ sentence: expect.stringMatching(/^No step uses/u) })
   })
 
   it.each([
@@ -190,8 +193,8 @@ describe('a single lesson', () => {
   it.each([
     ['to a later step than its first', `${first}event 11\nsay "Again."`],
     ['to its start, if its recording comes first', head + firstRecording + firstSteps + firstSteps],
-  ])('goes back without a warning %s', (_, text) => {
-    expect(warningIn(text)).toBeNull()
+  ])('goes back without a misfit %s', (_, text) => {
+    expect(misfitIn(text)).toBeNull()
   })
 
   it('may go back to an earlier event, also when it is joined to another', async () => {

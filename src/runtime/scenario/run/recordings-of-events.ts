@@ -17,8 +17,8 @@ interface Recordings {
   readonly byLine: ReadonlyMap<number, Packed>
   /** An `event` line whose recording is unclear. */
   readonly error: ScenarioError | null
-  /** A sign that steps are shown with another lesson's recording. The lesson runs, because it may also be meant so. */
-  readonly warning: ScenarioError | null
+  /** A sign that steps are shown with another lesson's recording. Its lines can still run. */
+  readonly misfit: ScenarioError | null
 }
 
 interface EventLine {
@@ -31,7 +31,7 @@ interface EventLine {
 export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings => {
   const byLine = new Map<number, Packed>()
   let error: ScenarioError | null = null
-  let warning: ScenarioError | null = null
+  let misfit: ScenarioError | null = null
   for (const lesson of lessonsIn(lines)) {
     const recordings = recordingsIn(lesson)
     const events = eventsIn(lesson, recordings)
@@ -39,18 +39,19 @@ export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings 
     const used = new Set(events.map(({ recording }) => recording.data))
     const unused = recordings.find(({ data }) => !used.has(data))
     // Events that go back may be the steps of another lesson, whose recording is lost or in the wrong place.
-    const back = used.size > 1 ? events.find(goesBack) : undefined
+    const isUnclear = used.size > 1 || (unused !== undefined && events.some(goesBackToUnshown))
+    const back = isUnclear ? events.find(goesBack) : undefined
     if (back !== undefined) error ??= { line: back.line, column: 1, sentence: unclear }
     if (unused !== undefined && used.size > 0)
-      warning ??= { line: unused.first, column: 1, sentence: notUsed }
+      misfit ??= { line: unused.first, column: 1, sentence: notUsed }
     const restart = restartIn(events)
-    if (restart !== undefined) warning ??= { line: restart.line, column: 1, sentence: startsAgain }
+    if (restart !== undefined) misfit ??= { line: restart.line, column: 1, sentence: startsAgain }
   }
-  return { byLine, error, warning }
+  return { byLine, error, misfit: error === null ? misfit : null }
 })
 
 const unclear =
-  'The event numbers start again, so it is unclear which recording is meant. Give each lesson its own `cluster` line and one recording.'
+  'The event numbers start again, so it is unclear which recording is meant. Give each lesson its own `cluster` line, and put its recording below its own steps.'
 
 const notUsed =
   'No step uses this recording. If some are about it, their pictures are wrong: put each recording below its own steps. Otherwise delete it.'
@@ -97,6 +98,12 @@ function eventsIn(
 function goesBack({ event, recording }: EventLine, i: number, all: readonly EventLine[]): boolean {
   const before = all[i - 1]
   return before?.recording === recording && event < before.event
+}
+
+/** A lesson that only repeats its own steps may have a leftover recording, so that is no sign of another lesson. */
+function goesBackToUnshown({ event }: EventLine, i: number, all: readonly EventLine[]): boolean {
+  const shown = all.slice(0, i).map((each) => each.event)
+  return event < Math.max(...shown) && !shown.includes(event)
 }
 
 /** Packed text marks its own end, so the next line begins another recording. A damaged one ends with its block of lines. */

@@ -8,7 +8,6 @@ import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { count } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
 import { traitsOf } from '../../../runtime/scenario/language/keywords'
-import { recordingsOfEvents } from '../../../runtime/scenario/run/recordings-of-events'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import { parseLesson, type Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
@@ -29,7 +28,9 @@ import { usePlayer } from '../player/use-player'
 import { PageBar } from '../../controls/header/PageBar'
 import { Region } from '../../parts/Region'
 import { StoresContext, openStores, useStores } from '../../parts/stores'
+import { useAsync } from '../../parts/use-async'
 import { Slide } from '../../picture/slide/Slide'
+import { mistakesInLesson } from './lesson-mistakes'
 import styles from './LessonEditor.module.css'
 import { ScenarioEditor } from '../../playground/scenarios/ScenarioEditor'
 import { ScenarioFiles } from '../../playground/scenarios/ScenarioFiles'
@@ -48,8 +49,11 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
   const { text } = useStore(scenarioStore)
   const original = useOriginal(name)
   const [position] = useState(() => createStore(() => firstPosition))
-  const { valid, errors } = useParsed(text, editor, position, step)
-  const warning = valid && recordingsOfEvents(valid.lesson.scenario).warning
+  const { valid, errors: syntaxErrors } = useParsed(text, editor, position, step)
+  const mistakes = useAsync(valid && [valid], async (signal) =>
+    valid === null ? [] : mistakesInLesson(valid.lesson.scenario, signal),
+  )
+  const errors = syntaxErrors.length > 0 ? syntaxErrors : (mistakes ?? syntaxErrors)
   function close(): void {
     const { learn } = viewStore.getState().lastPages
     // The lesson that was open has the teacher's answers.
@@ -70,7 +74,7 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
         <button
           type="button"
           className="btn ink"
-          disabled={valid?.text !== text}
+          disabled={valid?.text !== text || errors.length > 0}
           onClick={() => navigate(viewStore, lessonPage(scenarioLink(text)))}
         >
           Play as a lesson
@@ -89,12 +93,10 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
         <p id="scenario-state" className="kicker" role="status">
           {errors.length === 0
             ? 'The preview shows the step that you type in.'
-            : `The text has ${count(errors.length, 'error')}. The preview waits.`}
+            : `The text has ${count(errors.length, 'error')}.`}
+          {syntaxErrors.length > 0 && ' The preview waits.'}
         </p>
         <Complaints title="Errors in the text" complaints={errors} editor={editor} />
-        {warning !== null && errors.length === 0 && (
-          <Complaints title="Warning" complaints={[warning]} editor={editor} />
-        )}
         <ScenarioHelp />
       </div>
       <section className="single-cell" aria-label="Preview">

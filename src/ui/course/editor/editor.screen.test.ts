@@ -38,11 +38,16 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/learn/one-server/log')
   })
 
-  it('warns of a joined lesson that has lost its recording', async () => {
+  it('lists the mistakes of all steps, and goes on previewing', async () => {
     await openSlides('#/edit/one-server/log')
     await says(/^Client A writes x=2\./u)
     type(joined.slice(0, joined.lastIndexOf('recording ')))
     await sees('Line 24 The event numbers start again.')
+    type('cluster S1\nsay "One."\nsay "Two."\nask "Who?"\nsay "Three."\nevent 9999')
+    await sees('Line 4 This question has no right answer')
+    await sees('Line 6 `event` needs `recording` lines')
+    expect([state(), canPlay()]).toEqual(['The text has 2 errors.', false])
+    await says(/^(One|Two|Three)\.$/u)
   })
 
   it('folds a recording away until it is asked for, and shows its events', async () => {

@@ -81,10 +81,10 @@ async function showAnswer(
 
 describe('a lesson', () => {
   it('warns of steps that may be about an unused recording, until it is left', async () => {
-    const recordingsLast = joined.replace(/^(recording .*\n)([^]*?)(?=^recording)/mu, '$2$1')
-    const app = await openLesson(scenarioLink(recordingsLast))
+    const withLeftover = joined.replace(/(?<=^recording .*\n)[^]*?(?=^recording)/mu, '')
+    const app = await openLesson(scenarioLink(withLeftover))
     await says('The run begins with 3 servers.')
-    expect(noticesOf(app)).toEqual([expect.stringMatching(/^Line 36 of the lesson: No step uses/u)])
+    expect(noticesOf(app)).toEqual([expect.stringMatching(/^Line 23 of the lesson: No step uses/u)])
     navigate(app.viewStore, lessonPage(link))
     await says('All three wait.')
     expect(noticesOf(app)).toEqual([])

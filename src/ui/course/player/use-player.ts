@@ -1,11 +1,11 @@
 import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react'
 
 import type { Lesson } from '../../../course/lesson/lesson'
+import { mistakesInText } from '../../../course/lesson/mistakes'
 import type { LessonPosition } from '../../../route'
 import type { Move } from '../../../playground/debug/debugger'
 import { addNotice, dismissNotices } from '../../../playground/store/cluster-store'
 import { select } from '../../../playground/store/selection-store'
-import { recordingsOfEvents } from '../../../runtime/scenario/run/recordings-of-events'
 import type { Player } from '../../controls/time/player'
 import { useStores } from '../../parts/stores'
 import { LessonPlayer, type Playable, type Playback } from './lesson-player'
@@ -31,14 +31,14 @@ export function usePlayer(lesson: Lesson, position: PositionStore): LessonPlayer
   useEffect(() => {
     select(viewStore, selectionOf(look, clusterStore.getState().world))
   }, [clusterStore, viewStore, look, index])
-  useRecordingWarning(lesson)
+  useMistakeNotice(lesson)
   return player
 }
 
-function useRecordingWarning({ scenario }: Lesson): void {
+function useMistakeNotice({ scenario }: Lesson): void {
   const { clusterStore } = useStores()
-  const { warning } = recordingsOfEvents(scenario)
-  const text = warning === null ? null : `Line ${warning.line} of the lesson: ${warning.sentence}`
+  const [mistake] = useMemo(() => mistakesInText(scenario), [scenario])
+  const text = mistake ? `Line ${mistake.line} of the lesson: ${mistake.sentence}` : null
   useEffect(() => {
     if (text === null) return undefined
     addNotice(clusterStore, text)
