@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import { replaceGlobal } from './testing/browser-outputs'
 import { openApp, sees, textOf, waitFor } from './testing/open-app'
-import { attributesOf, becomes, one, seesTexts, textsOf } from './testing/read-page'
+import { all, attributesOf, becomes, one, seesTexts, textsOf } from './testing/read-page'
 
 it('Check has a sample of a trace', async () => {
   const app = await openApp('#/check')
@@ -32,6 +32,25 @@ it.each([
   await user.paste(text)
   await press('Check the text')
   await waitFor(() => expect(textOf()).toMatch(verdict))
+})
+
+it.each([
+  [
+    'history',
+    '[{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value nil',
+  ],
+  ['trace', '{"ev":"start","nodes":"abc"}'],
+])('a pasted %s is still in its box after an error, and after Back', async (_, text) => {
+  const { user, press } = await openApp('#/check')
+  const boxes = () => all('textarea').map((box) => (box as HTMLTextAreaElement).value)
+  await user.click(await one('textarea'))
+  await user.paste(text)
+  await press('Check the text')
+  await one('main [role=alert]')
+  await becomes(boxes, [text])
+  history.back()
+  await seesTexts('main [role=alert]', [])
+  await becomes(boxes, [text])
 })
 
 const readsSeven = [
@@ -88,6 +107,5 @@ it('a scenario that is chosen on Check opens as a dropped one does', async () =>
 it('a file that is named as a history is refused as one', async () => {
   const { user } = await openApp('#/check')
   await user.upload(await one('[aria-label="File to check"]'), new File(['Dear diary'], 'a.edn'))
-  await seesTexts('h1', ['a.edn'])
   expect((await one('main [role=alert]')).textContent).toMatch(/history/u)
 })

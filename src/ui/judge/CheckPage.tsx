@@ -17,7 +17,7 @@ import { FilePicker } from '../parts/files/FilePicker'
 import { useStores, type Stores } from '../parts/stores'
 import { useLastLoaded } from '../parts/use-async'
 import { useRequest } from '../parts/use-request'
-import { CheckStart } from './CheckStart'
+import { CheckStart, type InputProps } from './CheckStart'
 import { HistoryScreen } from './HistoryScreen'
 import styles from './Trace.module.css'
 import { TraceScreen } from './TraceScreen'
@@ -26,6 +26,7 @@ import {
   isRunOrScenario,
   loadFile,
   openInCheck,
+  pastedText,
   saveTraceView,
   savedTraceView,
 } from './trace-source'
@@ -45,12 +46,16 @@ export function CheckPage({ route, openElsewhere }: CheckPageProps) {
       if (await isRunOrScenario(file)) await openElsewhere(file, stores)
       else await openInCheck(file, stores.viewStore)
     })
+  // The text outlives the box, so that it is still there after an error and after Back.
+  const [text, setText] = useState('')
   const picker = useRef<HTMLInputElement>(null)
   return (
     <>
       <CheckedFile
         key={formatRoute(route)}
         route={route}
+        text={text}
+        onText={setText}
         onOpen={onOpen}
         onPick={() => picker.current?.click()}
       />
@@ -59,15 +64,16 @@ export function CheckPage({ route, openElsewhere }: CheckPageProps) {
   )
 }
 
-interface CheckedFileProps {
+interface CheckedFileProps extends InputProps {
   readonly route: TracePage
-  readonly onOpen: (file: File) => void
-  readonly onPick: () => void
 }
 
-function CheckedFile({ route, onOpen, onPick }: CheckedFileProps) {
+function CheckedFile({ route, ...input }: CheckedFileProps) {
   const [mapping, setMapping] = useState(() => savedTraceView().mapping ?? route.mapping ?? '')
-  const loaded = useLoaded(route, mapping)
+  const loaded = useLoaded(route, mapping, (pasted) => {
+    if (input.text === '') input.onText(pasted)
+  })
+  const [historyProblem, setHistoryProblem] = useState<string | null>(null)
   function applyMapping(text: string): void {
     saveTraceView({ mapping: text, event: null, stage: null })
     setMapping(text)
@@ -80,7 +86,8 @@ function CheckedFile({ route, onOpen, onPick }: CheckedFileProps) {
         </label>
       </main>
     )
-  if (loaded.type === 'none') return <CheckStart problem={loaded.problem} {...{ onOpen, onPick }} />
+  if (loaded.type === 'none') return <CheckStart problem={loaded.problem} {...input} />
+  if (historyProblem !== null) return <CheckStart problem={historyProblem} {...input} />
   return (
     <div className={styles.page} data-file={loaded.type}>
       <section
@@ -89,14 +96,14 @@ function CheckedFile({ route, onOpen, onPick }: CheckedFileProps) {
         data-untranslated={JSON.stringify([loaded.file.name])}
       >
         <PageBar title={loaded.file.name}>
-          <button type="button" onClick={onPick}>
+          <button type="button" onClick={input.onPick}>
             Open a file…
           </button>
           <PresentButton />
         </PageBar>
       </section>
       {loaded.type === 'history' ? (
-        <HistoryScreen file={loaded.file} />
+        <HistoryScreen file={loaded.file} onUnreadable={setHistoryProblem} />
       ) : (
         <TraceScreen
           key={loaded.mapping}
@@ -122,10 +129,17 @@ type Loaded =
       readonly mapping: string
     }
 
-function useLoaded({ id, file: address }: TracePage, mapping: string): Loaded {
+/** `onPasted` gets the text of a file that was pasted, to fill a box that a reload has emptied. */
+function useLoaded(
+  { id, file: address }: TracePage,
+  mapping: string,
+  onPasted: (text: string) => void,
+): Loaded {
   async function load(onProgress: (done: number) => void): Promise<Loaded> {
     const file = await loadFile({ id, file: address })
     if (file === null) return { type: 'none', problem: null }
+    const pasted = await pastedText(file)
+    if (pasted !== null) onPasted(pasted)
     if (await isHistory(file)) return { type: 'history', file }
     checkTraceSize(file.size)
     const text = await readText(file, pageLimits.megabytes)

@@ -1,21 +1,26 @@
-import { useState } from 'react'
-
 import { grouped } from '../../core/explain/words'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import { formatRoute, tracePage } from '../../route'
 import { useAsync } from '../parts/use-async'
 import styles from './Trace.module.css'
-import { storedTraces } from './trace-source'
+import { pastedFile, storedTraces } from './trace-source'
 
-interface CheckStartProps {
-  /** Why the last file could not be shown. */
-  readonly problem: string | null
+/** The ways to bring one's own trace or history. */
+export interface InputProps {
+  /** The text in the box. */
+  readonly text: string
+  readonly onText: (text: string) => void
   readonly onOpen: (file: File) => void
   readonly onPick: () => void
 }
 
+interface CheckStartProps extends InputProps {
+  /** Why the last file could not be shown. */
+  readonly problem: string | null
+}
+
 /** The first page of Check: what a trace and a history are, a sample of each, and the ways to bring one's own. */
-export function CheckStart({ problem, onOpen, onPick }: CheckStartProps) {
+export function CheckStart({ problem, ...input }: CheckStartProps) {
   return (
     <main className={styles.start}>
       <div className={styles.prose}>
@@ -51,7 +56,7 @@ export function CheckStart({ problem, onOpen, onPick }: CheckStartProps) {
             </div>
           </section>
         </div>
-        <OwnInput onOpen={onOpen} onPick={onPick} />
+        <OwnInput {...input} />
         <OpenedBefore />
         <HowToRecord />
       </div>
@@ -59,8 +64,7 @@ export function CheckStart({ problem, onOpen, onPick }: CheckStartProps) {
   )
 }
 
-function OwnInput({ onOpen, onPick }: Omit<CheckStartProps, 'problem'>) {
-  const [text, setText] = useState('')
+function OwnInput({ text, onText, onOpen, onPick }: InputProps) {
   const hasText = text.trim() !== ''
   return (
     <div className={styles.paste}>
@@ -72,7 +76,7 @@ function OwnInput({ onOpen, onPick }: Omit<CheckStartProps, 'problem'>) {
         rows={4}
         spellCheck={false}
         value={text}
-        onChange={({ target }) => setText(target.value)}
+        onChange={({ target }) => onText(target.value)}
       />
       <div className={styles.buttons}>
         <button type="button" className={hasText ? 'btn' : 'btn ink'} onClick={onPick}>
@@ -82,7 +86,7 @@ function OwnInput({ onOpen, onPick }: Omit<CheckStartProps, 'problem'>) {
           type="button"
           className={hasText ? 'btn ink' : 'btn'}
           disabled={!hasText}
-          onClick={() => onOpen(new File([text], 'Pasted text'))}
+          onClick={() => onOpen(pastedFile(text))}
         >
           Check the text
         </button>

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 
 import {
   describeCalls,
@@ -17,13 +17,22 @@ import { StopPresenting } from '../playground/screen/StopPresenting'
 import { Presentation, usePageKeys } from './Presentation'
 import styles from './Trace.module.css'
 
+interface HistoryScreenProps {
+  readonly file: File
+  /** Gets the reason if the file itself is refused, and not only a first value. */
+  readonly onUnreadable: (problem: string) => void
+}
+
 /** Judges and draws a history from a file. */
-export function HistoryScreen({ file }: { readonly file: File }) {
+export function HistoryScreen({ file, onUnreadable }: HistoryScreenProps) {
   const [initial, setInitial] = useState('')
   const [progress, setProgress] = useState<CheckProgress>({ activity: 'Reading', percent: 0 })
   const result = useAsync([file, initial], (signal) =>
     explainFileInWorker(file, initial || undefined, setProgress, signal).catch(reasonOf),
   )
+  useEffect(() => {
+    if (typeof result === 'string' && initial === '') onUnreadable(result)
+  }, [result, initial, onUnreadable])
   const history = typeof result === 'object' ? result : null
   useSpoken(history === null ? '' : headlineOf(history) + sentenceWithAdvice(history, 'page'))
   usePageKeys()

@@ -22,6 +22,15 @@ const maxStored = 3
 /** The last one, for browsers that store nothing and for a history that is too large to store. */
 let latest: { readonly id: string; readonly file: File } | null = null
 
+const pastedName = 'Pasted text'
+
+export const pastedFile = (text: string): File => new File([text], pastedName)
+
+/** The text of a file that was made from the box of Check. Null for any other file. */
+export async function pastedText(file: File): Promise<string | null> {
+  return file.name === pastedName ? file.text() : null
+}
+
 /** Stores a trace or a history in this browser, and goes to its address. That page says what is wrong with the file. */
 export async function openInCheck(file: File, view: ViewStore): Promise<void> {
   const { name } = file
