@@ -37,3 +37,13 @@ it('blames a lost append on that append and the read alone', () => {
     done('get', 'k', 'a')
   expect(explainHistory(readHistory(text)).contradiction).toEqual([2, 3])
 })
+
+it('a pass says so if appends that no client read may have made a value too long', () => {
+  function notesAfter(length: number): string {
+    const append = done('append', 'k', 'x'.repeat(length))
+    const history = readHistory(append + append + done('put', 'k', 'y') + done('get', 'k', 'y'))
+    return explainHistory(history).notes?.join() ?? ''
+  }
+  expect(notesAfter(40_000)).toContain('too long')
+  expect(notesAfter(4)).not.toContain('too long')
+})

@@ -1,6 +1,7 @@
 import { count, grouped } from '../../core/explain/words'
-import { definitionOf } from '../../core/kv/operation'
+import { definitionOf, maxValueBytes } from '../../core/kv/operation'
 import { qualify, type Assuming } from '../../core/lib/assumptions'
+import { utf8Length } from '../../core/lib/utf8'
 import { endOf, findContradiction } from './contradiction'
 import { describeContradiction } from './contradiction-words'
 import { type History, type HistoryOperation, initialClient } from './history'
@@ -158,7 +159,24 @@ function explainPass(history: History): Pick<ExplainedHistory, 'verdict' | 'sent
   if (gaps[0] !== undefined) caveats.push(`Missing lines may hide a wrong answer. ${gaps[0].text}`)
   else if (hole !== undefined && history.assumed !== undefined)
     caveats.push(`If lines are missing (${hole}), they may hide a wrong answer.`)
+  if (mayHideLongValue(history))
+    caveats.push(
+      'Not checked: whether an append made a value too long, if no client saw that value.',
+    )
   return { verdict: 'linearizable', sentence, notes: [...caveats, ...notes] }
+}
+
+/** The search forgets the values that no client saw. This is true if appends may have made one of them too long. */
+function mayHideLongValue({ operations }: History): boolean {
+  const written = new Map<string, number>()
+  const appendedBlindly = new Set<string>()
+  for (const { operation, response } of operations) {
+    if (!('value' in operation)) continue
+    written.set(operation.key, (written.get(operation.key) ?? 0) + utf8Length(operation.value))
+    if (operation.type === 'append' && response !== null && isBlind(response.seen))
+      appendedBlindly.add(operation.key)
+  }
+  return [...appendedBlindly].some((key) => (written.get(key) ?? 0) > maxValueBytes)
 }
 
 /** The sign of missing lines that may excuse a wrong answer. */
