@@ -217,7 +217,7 @@ func createTrace(network *Network, size int) *traceFile {
 	for i := range nodes {
 		nodes[i] = fmt.Sprintf(`"%d"`, i)
 	}
-	trace.write("start", `"nodes":[%s],"compacts":%t,"complete":true`, strings.Join(nodes, ","), testMayCompact(stack))
+	trace.write("start", `"nodes":[%s],"compacts":%t,"complete":true,"vouches":["fixed-voters","disks-survive","never-busy"]`, strings.Join(nodes, ","), testMayCompact(stack))
 	return trace
 }
 

@@ -53,7 +53,7 @@ func TestRecordsRequestAndReply(t *testing.T) {
 	c := newCluster(t)
 	expect(t, c.requestVote(2, 1).handle(voteReply{1, false}).finish(), true)
 	expect(t, c.lines(), []string{
-		`{"ev":"start","nodes":["0","1","2"],"compacts":true,"complete":true,"seq":1}`,
+		`{"ev":"start","nodes":["0","1","2"],"compacts":true,"complete":true,"vouches":["fixed-voters","disks-survive","never-busy"],"seq":1}`,
 		`{"ev":"boot","node":"0","seq":2}`,
 		`{"ev":"boot","node":"1","seq":3}`,
 		`{"ev":"boot","node":"2","seq":4}`,

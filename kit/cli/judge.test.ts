@@ -36,7 +36,7 @@ it('prints the finding with its proof, and exits with 1', async () => {
 
     Read: 13 lines, 6 Raft messages, 3 servers, 1 term with a leader.
     Not applied (no reply has a matchIndex): acks-too-much.
-    Not applied (the trace has no apply lines): applies-out-of-order, applies-differently."
+    Not applied (the trace has no apply lines): applies-out-of-order, applies-differently, applies-uncommitted, applies-wrong-entry."
   `)
   expect(JSON.parse((await cli('judge', '--json', path)).stdout)).toMatchObject({
     result: 'forbidden',
@@ -135,4 +135,11 @@ it('the reference has every rule and spelling', () => {
   expect(
     words.filter((word) => !reference.toLowerCase().includes(`\`${word.toLowerCase()}\``)),
   ).toEqual([])
+})
+
+it('a pass names what it could not check', async () => {
+  const { exitCode, stdout } = await cli('judge', file('pass.jsonl', clean))
+  expect(exitCode).toBe(0)
+  expect(stdout).toMatch(/^Not checked: timers.*commitIndex.*saves before it sends/m)
+  expect(stdout).toMatch(/^Clients: .*stale reads.* not checked/m)
 })

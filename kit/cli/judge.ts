@@ -65,6 +65,9 @@ function checkClients(clients: History | null, progress: Input['progress']): Exp
   return { ...noHistory, verdict: 'unknown', sentence }
 }
 
+const noClients =
+  'Clients: The trace has no messages of clients, so stale reads and repeated commands were not checked.'
+
 /** What decides the result comes first. */
 function reportOf(verdict: Verdict, history: ExplainedHistory): Report {
   const result = resultOf(verdict.result, history.verdict)
@@ -72,9 +75,10 @@ function reportOf(verdict: Verdict, history: ExplainedHistory): Report {
   const said = headlineOf(history) + sentence
   const traffic = verdictLines(verdict)
   const hasClients = history !== noHistory || "clients' messages" in verdict.skipped
+  const withoutClients = result === 'nothing forbidden' ? [noClients] : []
   const lines =
     result === verdict.result
-      ? [...traffic, ...(hasClients ? [`Clients: ${said}`, ...notes] : [])]
+      ? [...traffic, ...(hasClients ? [`Clients: ${said}`, ...notes] : withoutClients)]
       : [said, ...notes, '', `Between the servers: ${traffic[0]}`, ...traffic.slice(1)]
   const clients = { verdict: history.verdict, sentence, notes, assumes }
   return {

@@ -65,7 +65,15 @@ export const test: Command<Flags> = {
       flags.mapping === undefined ? undefined : (await readMapping(flags.mapping)).json
     const folder = createRunFolder(flags.out)
     const recorder = createRecorder(folder, nodes)
-    recorder.record('start', { nodes, compacts: flags.snapshots, complete: true, mapping, seed })
+    const vouches = ['fixed-voters', 'disks-survive']
+    recorder.record('start', {
+      nodes,
+      compacts: flags.snapshots,
+      complete: true,
+      vouches,
+      mapping,
+      seed,
+    })
     const options = { nodes, seed, command, folder, timeoutSeconds, isStrict }
     const cluster = new Cluster(options, recorder)
     const signal = await runCluster(cluster, plan)

@@ -1,5 +1,11 @@
+/** What a verdict may assume about the recorder. `"complete": true` vouches for all of these. */
+export const recorderAssumptions = ['no-missing-lines', 'lines-in-order', 'states-at-once'] as const
+
+/** What Figure 2 takes for granted about a cluster, and what a complete trace doesn't show either. */
+const clusterAssumptions = ['fixed-voters', 'disks-survive', 'never-busy'] as const
+
 /** What a verdict may need beyond the lines that it cites. These are also the words of `assumes` and `vouches`. */
-export const assumptions = ['no-missing-lines', 'lines-in-order', 'states-at-once'] as const
+export const assumptions = [...recorderAssumptions, ...clusterAssumptions] as const
 
 /** A history also doesn't tell what its keys held at first, whether a request with a new id is a retry, or what its unread parts mean. */
 export type Assumption =
@@ -7,6 +13,9 @@ export type Assumption =
 
 /** What a verdict needs if it concludes from silence: that something did not happen before a line. */
 export const wholeAndInOrder: readonly Assumption[] = ['no-missing-lines', 'lines-in-order']
+
+export const isAboutRecorder = (assumption: Assumption): boolean =>
+  recorderAssumptions.some((each) => each === assumption)
 
 /** What a verdict takes for granted. */
 export interface Assuming {
@@ -23,6 +32,9 @@ export function qualify(headline: string, { assumes = [], hole }: Assuming): str
   const exceptions: string[] = []
   if (ofLines.length > 0) exceptions.push(`lines are ${ofLines.join(' or ')}`)
   if (assumes.includes('states-at-once')) exceptions.push('states were not written at once')
+  if (assumes.includes('fixed-voters')) exceptions.push('not all servers are voters')
+  if (assumes.includes('disks-survive')) exceptions.push('the server has lost its disk')
+  if (assumes.includes('never-busy')) exceptions.push('the server was only busy')
   if (assumes.includes('first-value')) exceptions.push('the first value was different')
   if (assumes.includes('no-hidden-retries')) exceptions.push('a repeated request was a retry')
   if (assumes.includes('unread-is-harmless')) exceptions.push('an unread part explains it')

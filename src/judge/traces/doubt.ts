@@ -28,7 +28,8 @@ export interface Doubt {
 export const vouchAdvice = 'write "complete": true in the start line'
 
 /** What a line tells about the trace, although it is not read as an event. */
-export type Notice = 'lines-cut' | 'logfmt-event' | 'headless-event' | 'distant-echo'
+export type Notice =
+  'lines-cut' | 'logfmt-event' | 'headless-event' | 'distant-echo' | 'unread-time'
 
 /** The rules that count votes and acknowledgements. */
 export const countingRules: readonly RuleName[] = [
@@ -36,13 +37,26 @@ export const countingRules: readonly RuleName[] = [
   'commit-without-majority',
   'commit-of-older-term',
   'acks-too-much',
+  'applies-uncommitted',
 ]
 
 /** The rules that accuse a server because some message is not in the trace. */
-export const absenceRules: readonly RuleName[] = [...countingRules, 'accepts-mismatch']
+export const absenceRules: readonly RuleName[] = [
+  ...countingRules,
+  'accepts-mismatch',
+  'applies-wrong-entry',
+]
 
 /** The rules that rest on an entry that a server must still have. */
 export const holdingRules: readonly RuleName[] = ['vote-for-stale-log', 'forgets-entries']
+
+/** The rules that rest on a term, a vote or an entry that a server must have saved. */
+export const diskRules: readonly RuleName[] = [
+  ...holdingRules,
+  'two-votes',
+  'accepts-older-term',
+  'term-falls',
+]
 
 /** The rules that compare indexes. */
 export const indexRules: readonly RuleName[] = [

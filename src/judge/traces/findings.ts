@@ -1,4 +1,4 @@
-import type { Assumption } from '../../core/lib/assumptions'
+import { type Assumption, isAboutRecorder } from '../../core/lib/assumptions'
 import type { Doubt } from './doubt'
 import { stateRules } from './rule-table'
 import type { Citation, Finding, RuleName, Verdict } from './verdict'
@@ -62,7 +62,9 @@ export class Findings {
   choose(): Pick<Verdict, 'finding' | 'earlier' | 'later'> {
     const groups = [...this.groups.values()]
     const first = groups[0]?.first ?? null
-    const finding = groups.find((group) => group.first.assumes.length === 0)?.first ?? first
+    // An assumption about the cluster moves no finding back, because the later ones mostly follow from it.
+    const finding =
+      groups.find((group) => !group.first.assumes.some(isAboutRecorder))?.first ?? first
     const later = new Map<RuleName, Verdict['later'][number]>()
     function countLater(rule: RuleName, line: number, count: number): void {
       const known = later.get(rule) ?? { line, count: 0 }

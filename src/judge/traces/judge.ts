@@ -1,13 +1,20 @@
 import { printable } from '../../core/lib/printable'
-import { type Assumption, assumptions } from '../../core/lib/assumptions'
-import { missingTraffic, progressRemarks, rulesNotApplied, blindSpots } from './doubts/coverage'
-import { type Doubt, indexRules } from './doubt'
+import { type Assumption, assumptions, isAboutRecorder } from '../../core/lib/assumptions'
+import {
+  missingTraffic,
+  progressRemarks,
+  rulesNotApplied,
+  blindSpots,
+  uncheckedParts,
+} from './doubts/coverage'
+import { diskRules, type Doubt, indexRules } from './doubt'
 import { mergeDrafts } from './importer/draft-mapping'
 import { Findings } from './findings'
 import { Knowledge, put, type Reporter } from './rules/knowledge'
 import { LineOrder } from './doubts/line-order'
 import type { Mapping } from './importer/mapping'
 import { MissingLines } from './doubts/missing-lines'
+import { doubtVoters } from './doubts/voters'
 import { observe } from './rules/observe'
 import type { ImportedEvent } from './importer/imported-event'
 import { type ImportListener, TraceImporter } from './importer/importer'
@@ -76,7 +83,7 @@ export class TraceJudge {
   private t: number | null = null
   /** The server that acts in the current event. */
   private actor: string | null = null
-  /** How many needs the current event's finding has. Another finding of that event counts only if it has fewer. */
+  /** How much the current event's finding needs of the recorder. Another finding of that event counts only if it needs less. */
   private fewestNeeds = Infinity
   private draft: JsonObject | null = null
   /** Counts the lines of servers between their crash and their boot. */
@@ -92,6 +99,7 @@ export class TraceJudge {
   private readonly harmlessDoubts = new Map<string, string>()
   private readonly remarks = new Map<string, { text: string; line: number; count: number }>()
   private readonly notApplied = new Map<string, Verdict['notApplied'][number]>()
+  private readonly notChecked = new Set<string>()
   private readonly read = {
     runs: 0,
     servers: 0,
@@ -150,7 +158,12 @@ export class TraceJudge {
       notApplied.push({ rules: ['acks-too-much'], reason: 'no reply has a matchIndex' })
     if (read.applies === 0)
       notApplied.push({
-        rules: ['applies-out-of-order', 'applies-differently'],
+        rules: [
+          'applies-out-of-order',
+          'applies-differently',
+          'applies-uncommitted',
+          'applies-wrong-entry',
+        ],
         reason: 'the trace has no apply lines',
       })
     const remarks = [...this.remarks].map(([name, { text, line, count }]) => ({
@@ -170,6 +183,7 @@ export class TraceJudge {
       draftMapping: this.draft,
       remarks: remarks.map(({ name, text }) => ({ name, text: printable(text) })),
       notApplied,
+      notChecked: result === 'nothing forbidden' ? [...this.notChecked] : [],
       isOrdered: this.isOrdered,
       read: { lines: reader.lines, ...read },
       skipped: {
@@ -235,9 +249,13 @@ export class TraceJudge {
     const mayMiscount = indexRules.includes(rule) && !this.isIndexingCertain(index)
     const maySpanRuns = run.mayHaveBegunAgain && proof.length > 0
     if (mayMiscount || maySpanRuns) listed.push('no-missing-lines')
+    const { crashLine, bootLine } = run.server(node)
+    const spansRestart = proof.some((each) => each.line < Math.max(crashLine, bootLine))
+    if (spansRestart && diskRules.includes(rule)) listed.push('disks-survive')
     const needs = assumptions.filter((each) => listed.includes(each))
-    if (needs.length >= this.fewestNeeds) return
-    this.fewestNeeds = needs.length
+    const { length: recorderNeeds } = needs.filter(isAboutRecorder)
+    if (recorderNeeds >= this.fewestNeeds) return
+    this.fewestNeeds = recorderNeeds
     if (needs.includes('lines-in-order')) this.signs.order.accuse(node, this.t, line)
     // A faulty leader skips an index too, so this is only named, and lets no doubt withdraw the finding.
     if (run.mayLackEntries && indexRules.includes(rule)) listed.push('no-missing-lines')
@@ -295,7 +313,14 @@ export class TraceJudge {
     run.isOrderInDoubt = ofLines.some(({ undermines }) => undermines === 'lines-in-order')
     // One server's log and joined logs cause the other signs, so they are told first.
     const causes = [...order.doubtOwnLog(run), ...joined]
-    const signs = [...doubts.values(), ...ofImporter, ...ofTraffic, ...disorder, ...ofLines]
+    const signs = [
+      ...doubts.values(),
+      ...ofImporter,
+      ...ofTraffic,
+      ...disorder,
+      ...ofLines,
+      ...doubtVoters(run),
+    ]
     this.weigh(unsettled([...new Set([...causes, ...signs])], run), runLine)
     const hole = missing.firstHole()
     run.hole = hole?.text
@@ -332,6 +357,7 @@ export class TraceJudge {
     this.hasMatchIndex ||= counts.withMatchIndex > 0
     for (const each of [...rulesNotApplied(run), ...imported.notApplied])
       this.notApplied.set(each.reason, each)
+    for (const part of uncheckedParts(run)) this.notChecked.add(part)
   }
 }
 

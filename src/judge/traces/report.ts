@@ -1,6 +1,6 @@
 import { lessonLink } from '../../route'
 import { printable } from '../../core/lib/printable'
-import { qualify } from '../../core/lib/assumptions'
+import { isAboutRecorder, qualify } from '../../core/lib/assumptions'
 import { label } from './rules/citations'
 import { headlineOfRule, rules } from './rule-table'
 import type { Finding, Verdict } from './verdict'
@@ -24,8 +24,14 @@ export function verdictLines(verdict: Verdict): string[] {
     .flatMap((lines, at) => (at === 0 ? lines : ['', ...lines]))
 }
 
-/** What was read and skipped, and which rules could not be applied. */
-export function coverageLines({ result, read, skipped, notApplied }: Verdict): string[] {
+/** What was read and skipped, which rules could not be applied, and what a pass could not see. */
+export function coverageLines({
+  result,
+  read,
+  skipped,
+  notApplied,
+  notChecked,
+}: Verdict): string[] {
   const facts = [
     counted(read.lines, 'line'),
     ...(read.runs > 1 ? [counted(read.runs, 'run')] : []),
@@ -44,6 +50,7 @@ export function coverageLines({ result, read, skipped, notApplied }: Verdict): s
     `Read: ${facts.join(', ')}.`,
     ...(skips.length > 0 ? [`Skipped: ${skips.join(', ')}.`] : []),
     ...unused.map((each) => `Not applied (${each.reason}): ${each.rules.join(', ')}.`),
+    ...(notChecked.length > 0 ? [`Not checked: ${notChecked.join('; ')}.`] : []),
   ]
 }
 
@@ -59,9 +66,28 @@ export function verdictJson({ result, finding, ...rest }: Verdict): object {
 export const passIfCompacted = (node: string): string =>
   `Nothing forbidden only if ${printable(label(node))} has compacted its log`
 
-/** What to do about the assumptions of a finding. */
-export const assumptionAdvice =
-  'The cited lines do not prove this alone. If your recorder writes every event, at once and in order, say so with "complete": true in the start line.'
+/** What a finding assumes, and how to settle that. Empty for a full proof. */
+export function assumptionAdvice({ assumes, node }: Finding): string[] {
+  const server = printable(label(node))
+  const advice: string[] = []
+  if (assumes.some(isAboutRecorder))
+    advice.push(
+      'The cited lines do not prove this alone. If your recorder writes every event, at once and in order, say so with "complete": true in the start line.',
+    )
+  if (assumes.includes('fixed-voters'))
+    advice.push(
+      'This counts every server as a voter. If some are learners, or are added or removed, write "membersChange": true in the start line. If not, write "membersChange": false.',
+    )
+  if (assumes.includes('disks-survive'))
+    advice.push(
+      `This assumes that ${server} restarted with its disk. A server that has lost its disk must join under a new name. If no disk is ever lost, add "disks-survive" to "vouches" in the start line.`,
+    )
+  if (assumes.includes('never-busy'))
+    advice.push(
+      `This assumes that ${server} refuses only if its log does not match. If it also refuses when it is busy, let the reply say so, and name that field under "busy" in a mapping. If not, write "busy": null there.`,
+    )
+  return advice
+}
 
 function passLines({ result, lostEntry }: Verdict): string[] {
   if (result !== 'nothing forbidden') return []
@@ -87,7 +113,7 @@ function findingLines(finding: Finding): string[] {
     '',
     `Rule ${rule} (${source}): ${statement}`,
     ...section(isProven ? 'Proof:' : 'Evidence:', cited),
-    ...(isProven ? [] : [assumptionAdvice]),
+    ...assumptionAdvice(finding),
     `Usual cause: ${cause}`,
     `Lesson: ${lessonLink(lesson)} in the playground`,
   ]

@@ -1,4 +1,4 @@
-import { type Assumption, assumptions, wholeAndInOrder } from '../../core/lib/assumptions'
+import { type Assumption, recorderAssumptions, wholeAndInOrder } from '../../core/lib/assumptions'
 
 interface Rule {
   /** What each finding needs beyond the lines that it cites. Empty if they can prove it alone. */
@@ -13,6 +13,9 @@ interface Rule {
   /** The name of the lesson that teaches it, as in `#/learn/NAME`. */
   readonly lesson: string
 }
+
+/** What a rule needs if it counts a majority. */
+const ofMajorities: readonly Assumption[] = [...wholeAndInOrder, 'fixed-voters']
 
 const trafficRules = {
   'two-votes': {
@@ -56,7 +59,7 @@ const trafficRules = {
     lesson: 'terms',
   },
   'leads-unelected': {
-    needs: wholeAndInOrder,
+    needs: ofMajorities,
     statement: 'A server leads only after a majority has voted for it in that term.',
     section: '§5.2',
     cause:
@@ -97,7 +100,7 @@ const trafficRules = {
     lesson: 'possible-logs',
   },
   'commit-without-majority': {
-    needs: wholeAndInOrder,
+    needs: ofMajorities,
     statement: 'A leader commits an entry only when a majority has acknowledged it.',
     section: '§5.3',
     cause:
@@ -105,7 +108,7 @@ const trafficRules = {
     lesson: 'next-index',
   },
   'commit-of-older-term': {
-    needs: wholeAndInOrder,
+    needs: ofMajorities,
     statement: 'A leader commits by counting copies only for entries of its own term.',
     section: '§5.4.2',
     cause: 'The check log[N].term == currentTerm is missing where commitIndex is raised.',
@@ -152,12 +155,28 @@ const trafficRules = {
       'A follower raises commitIndex beyond the last entry that the request has matched, or applies entries before they are committed.',
     lesson: 'five-properties',
   },
+  'applies-uncommitted': {
+    // Any server that is left as the only voter may commit without a message.
+    needs: ofMajorities,
+    statement: 'A server applies an entry only when it knows that the entry is committed.',
+    section: '§5.3',
+    cause:
+      'Entries are applied when they are appended, or the loop goes on beyond commitIndex. Or commitIndex is raised too early.',
+    lesson: 'one-order',
+  },
+  'applies-wrong-entry': {
+    needs: [],
+    statement: 'A server applies only committed entries, each with its own index and command.',
+    section: '§5.3',
+    cause: 'The index is off by one, or the loop goes on beyond commitIndex.',
+    lesson: 'one-order',
+  },
 } satisfies Record<string, Rule>
 
 /** These need `state` lines. */
 export const stateRules = {
   'vote-changes': {
-    needs: assumptions,
+    needs: recorderAssumptions,
     statement: 'A server keeps its vote until its term changes.',
     section: '§5.2',
     cause:
@@ -165,7 +184,7 @@ export const stateRules = {
     lesson: 'lost-vote',
   },
   'deletes-without-conflict': {
-    needs: assumptions,
+    needs: recorderAssumptions,
     statement: "A server deletes an entry only if it conflicts with the leader's.",
     section: '§5.3',
     cause:
@@ -173,7 +192,7 @@ export const stateRules = {
     lesson: 'late-message',
   },
   'match-unproven': {
-    needs: assumptions,
+    needs: recorderAssumptions,
     statement: 'matchIndex covers only entries that the follower is known to have.',
     section: '§5.3',
     cause:
@@ -181,7 +200,7 @@ export const stateRules = {
     lesson: 'next-index',
   },
   'commits-unmatched': {
-    needs: assumptions,
+    needs: recorderAssumptions,
     statement: "A follower commits only entries that are known to match the leader's.",
     section: '§5.3',
     cause:
@@ -189,7 +208,7 @@ export const stateRules = {
     lesson: 'consistency-check',
   },
   'commits-too-early': {
-    needs: assumptions,
+    needs: [...recorderAssumptions, 'fixed-voters'],
     statement: 'An entry is committed only when no server that lacks it can be elected.',
     section: '§5.4',
     cause:
@@ -197,7 +216,7 @@ export const stateRules = {
     lesson: 'figure-8',
   },
   'commits-differently': {
-    needs: assumptions,
+    needs: recorderAssumptions,
     statement: 'No two servers commit different entries at one index.',
     section: '§5.4.3',
     cause:
@@ -205,7 +224,7 @@ export const stateRules = {
     lesson: 'five-properties',
   },
   unsaved: {
-    needs: assumptions,
+    needs: recorderAssumptions,
     statement:
       'A server saves its term, vote and entries before it says yes, and its term and vote before it leads.',
     section: '§5.2, Figure 2',
@@ -238,13 +257,6 @@ export const simulatorRules = {
     section: '§5.3',
     cause: 'The role is not checked, or is checked in an earlier step than the one that appends.',
     lesson: 'five-properties',
-  },
-  'applies-wrong-entry': {
-    needs: [],
-    statement: 'A server applies only committed entries, each with its own index and command.',
-    section: '§5.3',
-    cause: 'The index is off by one, or the loop goes on beyond commitIndex.',
-    lesson: 'one-order',
   },
   'applies-twice': {
     needs: [],

@@ -162,6 +162,8 @@ export type Message =
       readonly matchIndex: number | null
       /** True if `matchIndex` came from a field such as `index`, which may also mean the end of the follower's log. */
       readonly isMatchAmbiguous: boolean
+      /** Whether it is a refusal that says nothing about the log. Only a mapping can tell. */
+      readonly isBusy?: boolean
     }
   | {
       readonly kind: 'InstallSnapshot'

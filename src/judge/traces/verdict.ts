@@ -26,7 +26,7 @@ export interface Finding extends Citation {
 
 export interface Verdict {
   readonly result: 'forbidden' | 'nothing forbidden' | 'cannot be judged'
-  /** If the result is `forbidden`: the first finding with a full proof, or else the first of all. */
+  /** If the result is `forbidden`: the first finding that assumes nothing about the recorder, or else the first of all. */
   readonly finding: Finding | null
   /** The first finding of all, if a later one was preferred to it. */
   readonly earlier: Finding | null
@@ -44,6 +44,8 @@ export interface Verdict {
   readonly draftMapping: JsonObject | null
   readonly remarks: readonly { readonly name: string; readonly text: string }[]
   readonly notApplied: readonly { readonly rules: readonly RuleName[]; readonly reason: string }[]
+  /** In a pass: what no rule could see in this trace. Each is a phrase that can follow "Not checked:". */
+  readonly notChecked: readonly string[]
   /** False if the lines seem to be several logs, one after another. */
   readonly isOrdered: boolean
   readonly read: {

@@ -165,7 +165,9 @@ function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding 
           </ol>
         </>
       )}
-      {!isProven && <p>{assumptionAdvice}</p>}
+      {assumptionAdvice(finding).map((advice) => (
+        <p key={advice}>{advice}</p>
+      ))}
       <h3>Usual cause</h3>
       <p>{cause}</p>
       <a href={lessonLink(lesson)}>See the lesson on this rule</a>

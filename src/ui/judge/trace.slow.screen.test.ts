@@ -333,7 +333,8 @@ describe('a file', () => {
         "Read: 33 lines, 12 Raft messages, 3 servers, 1 term with a leader, commits up to index 1.",
         "Skipped: clients' messages (4).",
         "Not applied (no reply has a matchIndex): acks-too-much.",
-        "Not applied (the trace has no apply lines): applies-out-of-order, applies-differently.",
+        "Not applied (the trace has no apply lines): applies-out-of-order, applies-differently, applies-uncommitted, applies-wrong-entry.",
+        "Not checked: timers, progress and data races; a leader's matchIndex and a follower's commitIndex; whether a server saves before it sends.",
         "Linearizable: a single store could have given these answers.",
       ]
     `)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { assumptions, wholeAndInOrder } from '../../../core/lib/assumptions'
+import { recorderAssumptions, wholeAndInOrder } from '../../../core/lib/assumptions'
 import { judgeTrace } from '../judge'
 import { verdictJson, verdictLines } from '../report'
 import { replicated, TraceBuilder } from '../testing/trace-builder'
@@ -63,7 +63,10 @@ describe('a finding says what it assumes', () => {
     const t = replicated()
     for (const node of ['a', 'b', 'c']) t.restart(node)
     t.elect('c', 'b', 1)
-    expect(t.verdict().finding).toMatchObject({ rule: 'two-votes', assumes: ['no-missing-lines'] })
+    expect(t.verdict().finding).toMatchObject({
+      rule: 'two-votes',
+      assumes: ['no-missing-lines', 'disks-survive'],
+    })
   })
 
   it('refuses a misspelt assumption', () => {
@@ -160,6 +163,7 @@ describe('the file speaks against an assumption', () => {
 
   it('applying 2 and then 1 is no restart', () => {
     const t = replicated()
+    t.commit()
     for (const index of [2, 1]) t.apply('b', index)
     expect(t.verdict().finding?.rule).toBe('applies-out-of-order')
   })
@@ -172,7 +176,10 @@ describe('the file speaks against an assumption', () => {
 
   it('a server applies from 1 again, which is a finding only if the recorder vouches', () => {
     const [plain, vouched] = [replicated(), replicated({ complete: true })]
-    for (const t of [plain, vouched]) for (const index of [1, 2, 1]) t.apply('b', index)
+    for (const t of [plain, vouched]) {
+      t.commit()
+      for (const index of [1, 2, 1]) t.apply('b', index)
+    }
     expect(plain.verdict()).toMatchObject(refused('as after a restart'))
     expect(vouched.verdict().finding?.rule).toBe('applies-out-of-order')
   })
@@ -239,7 +246,7 @@ describe('nothing that could hide a finding is skipped in silence', () => {
   it('reads "states": 1, "term" and a state whose role is a number', () => {
     expect(clearsVote({ states: 1 }, (votedFor) => ({ term: 1, votedFor, role: 2 }))).toMatchObject(
       {
-        finding: { rule: 'vote-changes', assumes: assumptions },
+        finding: { rule: 'vote-changes', assumes: recorderAssumptions },
         remarks: [{ text: expect.stringContaining('are not read: role') }],
       },
     )
@@ -285,8 +292,8 @@ it.each([
 
 it("reads applies from a logger's dicts beside bare messages", () => {
   const t = replicated()
-  for (const node of ['a', 'b'])
-    t.add({ msg: `{'ev': 'apply', 'node': '${node}', 'index': 1, 'command': '${node}'}` })
+  for (const [node, command] of Object.entries({ a: 'x', b: 'y' }))
+    t.add({ msg: `{'ev': 'apply', 'node': '${node}', 'index': 1, 'command': '${command}'}` })
   expect(t.verdict().finding?.rule).toBe('applies-differently')
 })
 
@@ -341,7 +348,7 @@ describe('the right server is blamed', () => {
     (reply) => {
       expect(commitsOn(reply).finding).toMatchObject({
         rule: 'commit-without-majority',
-        assumes: [],
+        assumes: ['fixed-voters'],
       })
     },
   )

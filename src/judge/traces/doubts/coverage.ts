@@ -54,11 +54,38 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
     ],
     [
       counts.applies > 0 && counts.appliedCommands === 0,
-      ['applies-differently'],
+      ['applies-differently', 'applies-wrong-entry'],
       'to commands, since no apply line has one',
+    ],
+    [
+      counts.applies > 0 && !run.mayCompareApplies,
+      ['applies-uncommitted', 'applies-wrong-entry'],
+      'entries count from 0, but apply lines may count from 1',
+    ],
+    [
+      counts.appliesWithoutEntry > 0 && counts.appliedCommands > 0,
+      ['applies-wrong-entry'],
+      'to apply lines that lack a command, or whose committed entry the messages do not show',
+    ],
+    [
+      run.otherFormLine !== null,
+      ['applies-wrong-entry'],
+      `to apply lines that write a command in another form than the log, as line ${run.otherFormLine} does`,
     ],
   ]
   return cases.filter(([applies]) => applies).map(([, rules, reason]) => ({ rules, reason }))
+}
+
+/** What no rule can see in a run, so that a pass says nothing about it. */
+export function uncheckedParts(run: Knowledge): readonly string[] {
+  const servers = [...run.servers.values()]
+  const parts = ['timers, progress and data races']
+  if (run.hasSnapshots || run.namesSnapshot) parts.push('the content of snapshots')
+  if (servers.every(({ state }) => state === null))
+    parts.push("a leader's matchIndex and a follower's commitIndex")
+  if (servers.every(({ saved }) => saved === null))
+    parts.push('whether a server saves before it sends')
+  return parts
 }
 
 /**
@@ -102,7 +129,7 @@ export function missingTraffic(run: Knowledge, line: number): Doubt[] {
       isLong && hasDeliveredAppend && counts.appendRepliesDelivered === 0,
       undelivered('commits', 'AppendEntries'),
       {
-        undermines: ['commit-without-majority'],
+        undermines: ['commit-without-majority', 'applies-uncommitted'],
         unlessVouched: 'no-missing-lines',
         allowsPass: true,
       },

@@ -27,6 +27,10 @@ const noticeDoubts: Readonly<Record<Notice, Doubt>> = {
     text: 'this dict comes again as JSON after other events, so its place is not known. Write each event once.',
     undermines: 'lines-in-order',
   },
+  'unread-time': {
+    text: '"t" is neither a number nor a time of day, so it was not compared with the order of the lines.',
+    undermines: [],
+  },
 }
 
 /** Looks for signs that lines of a run are missing, although no line that is left refers to them. */
@@ -44,8 +48,8 @@ export class MissingLines {
   private readonly notices = new Map<Notice, number>()
 
   takeNotice(notice: Notice, line: number): void {
-    // The numbers show a cut or a wrong order, but not an event that never had a number.
-    if (this.hasSeq && notice !== 'logfmt-event') return
+    // The numbers show a cut or a wrong order, but neither a wrong time nor an event that never had a number.
+    if (this.hasSeq && notice !== 'logfmt-event' && notice !== 'unread-time') return
     if (!this.notices.has(notice)) this.notices.set(notice, line)
   }
 

@@ -131,7 +131,7 @@ export function explainEntries(
   const subject = `Line ${event.line}: ${printable(event.sent.name, 60) || 'a message'}`
   if (field === 'entryIndex')
     return {
-      text: `${subject} begins with an entry whose own index is prevLogIndex. If that is the previous entry, leave it out of the trace. If it is the next one, use the mapping.`,
+      text: `${subject} has an entry whose own index is prevLogIndex, or is not a whole number. If that is the previous entry, leave it out of the trace. If the field means something else, use the mapping.`,
       draft: { entryIndex: null },
     }
   const parts = typeof entry === 'object' && entry !== null ? Object.entries(entry) : []

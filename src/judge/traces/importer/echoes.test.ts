@@ -11,8 +11,11 @@ describe.each([
   ['in a logger’s JSON', (text: string) => JSON.stringify({ level: 'INFO', msg: text })],
   ['in plain text', (text: string) => `DEBUG wrote ${text}`],
 ])('a dict %s', (_, logged) => {
-  const verdictOf = (...lines: string[]) =>
-    judgeTrace([replicated({ complete: true }).text().trimEnd(), ...lines].join('\n'))
+  function verdictOf(...lines: string[]) {
+    const t = replicated({ complete: true })
+    t.commit()
+    return judgeTrace([t.text().trimEnd(), ...lines].join('\n'))
+  }
 
   it('that repeats a near event counts once', () => {
     const [a, b] = [json('a', 'x'), json('b', 'x')]

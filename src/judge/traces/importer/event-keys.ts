@@ -5,7 +5,7 @@ import {
   refuseNearMiss,
 } from '../../../core/lib/cannot-judge'
 import { nearWord } from '../../../core/lib/near-word'
-import { type Assumption, assumptions } from '../../../core/lib/assumptions'
+import { type Assumption, assumptions, isAboutRecorder } from '../../../core/lib/assumptions'
 import { flagOf, integer, nameOf } from './fields'
 import { memoize, normalize, spellings } from './spellings'
 import { isObject, type JsonObject, type RunSettings } from '../trace'
@@ -69,6 +69,8 @@ export function readStart(json: JsonObject, line: number): RunSettings & { mappi
       (key !== 'preVote' && Object.hasOwn(spellings, key) && typeof value === 'string')
     if (isOfMapping) refuse(key, 'inside "mapping"')
   }
+  for (const key of ['complete', 'states'])
+    if (flagOf(json[key]) === null) refuse(key, 'true or false')
   const vouches = readVouches(json) ?? refuse('vouches', `a list of ${assumptions.join(', ')}`)
   const listed = json.nodes ?? []
   const names: readonly unknown[] = Array.isArray(listed) ? listed : [null]
@@ -80,18 +82,26 @@ export function readStart(json: JsonObject, line: number): RunSettings & { mappi
     compacts: flag('compacts', true),
     states: json.states == null ? null : flagOf(json.states),
     vouches,
-    seq: vouches.length > 0 ? integer(json.seq) : null,
+    seq:
+      vouches.some(isAboutRecorder) && json.seq != null
+        ? (integer(json.seq) ?? refuse('seq', 'a whole number'))
+        : null,
     complete: json.states === true && json.complete === true,
     mapping: json.mapping ?? {},
   }
 }
 
 /** Null if `vouches` is not a list of assumptions. */
-function readVouches({ complete, vouches = [] }: JsonObject): readonly Assumption[] | null {
-  if (flagOf(complete) === true) return assumptions
-  if (!Array.isArray(vouches)) return null
-  const known = assumptions.filter((each) => vouches.includes(each))
-  return known.length === new Set(vouches).size ? known : null
+function readVouches(json: JsonObject): readonly Assumption[] | null {
+  const listed = json.vouches ?? []
+  if (!Array.isArray(listed)) return null
+  if (!listed.every((name) => assumptions.some((each) => each === name))) return null
+  return assumptions.filter(
+    (each) =>
+      listed.includes(each) ||
+      (isAboutRecorder(each) && flagOf(json.complete) === true) ||
+      (each === 'fixed-voters' && json.membersChange === false),
+  )
 }
 
 const flagKeys = { zombie: ['isZombie', 'killed', 'dead'], snapshot: ['isSnapshot', 'snap'] }

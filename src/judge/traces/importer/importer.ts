@@ -12,6 +12,7 @@ import { TraceReader } from './reader'
 import { StateCensus } from './state-census'
 import { UnknownMessages } from './unknown-messages'
 import { UnreadAcks } from './unread-acks'
+import { doubtReason } from './unread-reasons'
 
 /** What the importer needs of the judge. */
 export interface ImportListener {
@@ -78,6 +79,7 @@ export class TraceImporter {
     this.run.acks.take(event, findings, knowledge, this.reader.mapping)
     remarkOnOperands(commandsOf(event), knowledge)
     if (event.ev !== 'send' || !('term' in event.sent.message)) return
+    doubtReason(event, findings, knowledge, this.reader.mapping)
     this.doubtTermZero(event, knowledge)
     if (event.body !== event.reading.body) this.doubtGroup(event, knowledge)
   }

@@ -99,7 +99,7 @@ function parseField(key: string, value: unknown): FieldMapping {
   const names = [field ?? firstOf].flat()
   if ([...names, yes].some(isPlaceholder))
     throw mappingError(key, 'still has a <placeholder> to fill in, without < and >')
-  const isFlag = isAnswer(key) || key === 'preVote'
+  const isFlag = isAnswer(key) || key === 'preVote' || key === 'busy'
   const isRanked = firstOf !== undefined
   const hasPaths = names.length > 0 && names.every(isPath) && !(isRanked && field !== undefined)
   const isYesValid = yes === undefined || (isFlag && (yes === null || typeof yes !== 'object'))

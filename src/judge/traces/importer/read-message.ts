@@ -5,6 +5,7 @@ import {
   firstFilled,
   flagOf,
   integer,
+  isFilled,
   isRoutingKey,
   leavesOf,
   valueAt,
@@ -288,12 +289,11 @@ const isYes = (value: unknown, yes: unknown): boolean =>
     : value === yes
 
 function readKind(draft: DraftReading, kind: Kind): Message {
-  const { fields } = draft
   switch (kind) {
     case 'RequestVote':
       return readVoteRequest(draft)
     case 'RequestVoteReply':
-      return { kind, term: integer(fields.term), voteGranted: answer(draft, 'voteGranted') }
+      return { kind, term: optional(draft, 'term'), voteGranted: answer(draft, 'voteGranted') }
     case 'AppendEntries':
       return readAppend(draft)
     case 'AppendEntriesReply':
@@ -303,13 +303,13 @@ function readKind(draft: DraftReading, kind: Kind): Message {
     case 'InstallSnapshotReply':
       return {
         kind,
-        term: integer(fields.term),
-        matchIndex: mappedMatchIndex(draft) ?? integer(fields.matchIndex),
+        term: optional(draft, 'term'),
+        matchIndex: mappedMatchIndex(draft) ?? optional(draft, 'matchIndex'),
       }
     case 'Heartbeat':
-      return { kind, term: required(draft, 'term'), leaderCommit: integer(fields.leaderCommit) }
+      return { kind, term: required(draft, 'term'), leaderCommit: optional(draft, 'leaderCommit') }
     case 'HeartbeatReply':
-      return { kind, term: integer(fields.term), matchIndex: mappedMatchIndex(draft) }
+      return { kind, term: optional(draft, 'term'), matchIndex: mappedMatchIndex(draft) }
     case 'unreadable':
       return { kind, missing: [] }
     default:
@@ -357,7 +357,8 @@ function readEntries(draft: DraftReading, prevLogIndex: number): number {
       entries.length === 0 &&
       (prevLogIndex > 0 || (term ?? 0) <= 0) &&
       entryIndex === prevLogIndex
-    if (term === null || isShifted) {
+    const isIndexInvalid = entryIndex != null && integer(entryIndex) === null
+    if (term === null || isShifted || isIndexInvalid) {
       missing.push(term === null ? 'entryTerm' : 'entryIndex')
       break
     }
@@ -374,31 +375,37 @@ function readEntries(draft: DraftReading, prevLogIndex: number): number {
 
 function readAppendReply(draft: DraftReading): Message {
   const { body, fields, named, mapping } = draft
-  const term = integer(fields.term)
+  const term = optional(draft, 'term')
   const success = answer(draft, 'success')
   const mapped = success ? mappedMatchIndex(draft) : null
   if (mapped !== null) {
     const isMatchAmbiguous = mapped !== integer(fields.matchIndex)
     return { kind: 'AppendEntriesReply', term, success, matchIndex: mapped, isMatchAmbiguous }
   }
-  const written = integer(
-    mapping.fields.has('matchIndex')
-      ? fields.matchIndex
-      : (fields.matchIndex ?? valueAt(body, ['index']) ?? valueAt(body, ['lastlogidx'])),
-  )
+  const written =
+    mapping.fields.has('matchIndex') || fields.matchIndex != null
+      ? optional(draft, 'matchIndex')
+      : integer(valueAt(body, ['index']) ?? valueAt(body, ['lastlogidx']))
   // In a structure that requests use too, a 0 may only fill the field.
   const matchIndex = written === 0 && fields.prevLogTerm !== undefined ? null : written
   // etcd tells a deposed leader the new term with an empty MsgAppResp, which accepts nothing.
   const isEtcd = named.isEtcd && fields.success === undefined
   if (isEtcd && success && (matchIndex ?? 0) === 0) return { kind: 'HeartbeatReply', term }
   const isMatchAmbiguous = fields.matchIndex === undefined && !isEtcd
-  return { kind: 'AppendEntriesReply', term, success, matchIndex, isMatchAmbiguous }
+  const busy = !success && mapping.fields.has('busy') && { isBusy: isBusy(draft) }
+  return { kind: 'AppendEntriesReply', term, success, matchIndex, isMatchAmbiguous, ...busy }
+}
+
+/** Without `yes` in the mapping, any value that is filled in means busy. */
+function isBusy({ fields, mapping }: DraftReading): boolean {
+  const yes = mapping.fields.get('busy')?.yes
+  return yes === undefined ? isFilled(fields.busy) : isYes(fields.busy, yes)
 }
 
 /** The index that a reply acknowledges in a field that the mapping names. A nextIndex of 0 was not filled in. */
-function mappedMatchIndex({ fields, mapping }: DraftReading): number | null {
-  const matchIndex = mapping.fields.has('matchIndex') ? integer(fields.matchIndex) : null
-  const nextIndex = integer(fields.nextIndex) ?? 0
+function mappedMatchIndex(draft: DraftReading): number | null {
+  const matchIndex = draft.mapping.fields.has('matchIndex') ? optional(draft, 'matchIndex') : null
+  const nextIndex = optional(draft, 'nextIndex') ?? 0
   return !matchIndex && nextIndex > 0 ? nextIndex - 1 : matchIndex
 }
 
@@ -407,11 +414,12 @@ function readSnapshot(draft: DraftReading): Message {
   const snapshot = valueAt(body, ['snapshot', 'metadata']) ?? valueAt(body, ['snapshot'])
   const inner = fieldsOf(snapshot, mapping)
   fields.lastIncludedIndex ??= inner.lastIncludedIndex ?? inner.entryIndex ?? fields.lastLogIndex
+  fields.lastIncludedTerm ??= inner.lastIncludedTerm ?? inner.term
   return {
     kind: 'InstallSnapshot',
     term: required(draft, 'term'),
     lastIncludedIndex: required(draft, 'lastIncludedIndex'),
-    lastIncludedTerm: integer(fields.lastIncludedTerm ?? inner.lastIncludedTerm ?? inner.term),
+    lastIncludedTerm: optional(draft, 'lastIncludedTerm'),
   }
 }
 
@@ -471,6 +479,15 @@ function required(draft: DraftReading, field: Field, etcdName?: string): number 
   if (number === null) markMissing(draft, field, value)
   else states[field] = number === 0 ? 'zero' : 'set'
   return number ?? 0
+}
+
+/** Reads a number that the message may leave out. A value of another type makes the message unreadable. */
+function optional(draft: DraftReading, field: Field): number | null {
+  const value = draft.fields[field] ?? null
+  const number = integer(value)
+  if (number === null && value !== null && !draft.missing.includes(field))
+    markMissing(draft, field, value)
+  return number
 }
 
 const positionTerm = (draft: DraftReading, field: Field): number =>

@@ -112,6 +112,7 @@ export class TraceReader {
     if (ev === '') return this.gap('the event has no name in "ev"')
     const { line } = this
     const t = timeOf(json)
+    if (t === null && json.t != null) this.onNotice?.('unread-time', line)
     if (ev !== 'start') this.checkSeq(json)
     const isZombie = eventFlag(json, 'zombie', line)
     if (ev === 'send') return this.readSend(json, t, isZombie)
@@ -143,8 +144,9 @@ export class TraceReader {
     const seq = integer(json.seq)
     const { lastSeq } = this.run
     // An event that has waited is read a second time.
-    if (lastSeq === null || seq === null || json === this.lastNumbered) return
+    if (lastSeq === null || json.seq == null || json === this.lastNumbered) return
     this.lastNumbered = json
+    if (seq === null) return this.onEvent(this.gap('seq is not a whole number'))
     if (seq !== lastSeq + 1) this.onEvent(this.gap(`seq goes from ${lastSeq} to ${seq}`))
     this.run.lastSeq = seq
   }
@@ -254,8 +256,10 @@ export class TraceReader {
     checkLimit('messages', run.messages, line)
     const skippedAs = skippedKinds[message.kind]
     if (skippedAs !== undefined) this.skip(skippedAs)
-    if (message.kind === 'other' && bodyOf(json) === null)
-      this.onEvent(this.gap('the body is not a JSON object'))
+    const needsBody = message.kind === 'other' || ('term' in message && json.body != null)
+    if (needsBody && bodyOf(json) === null) this.onEvent(this.gap('the body is not a JSON object'))
+    const misnamed = nameKeys.find((key) => json[key] != null && idOf(json[key]) === null)
+    if (misnamed !== undefined) this.onEvent(this.gap(`${misnamed} is neither a number nor a text`))
     const isRaft = skippedAs === undefined || (message.kind === 'client' && 'term' in read)
     const namesUnknownRequest = Boolean(json.re) && request === null
     if (isRaft && namesUnknownRequest && !run.late)
@@ -385,6 +389,9 @@ export class TraceReader {
     return null
   }
 }
+
+/** The keys of a `send` that name a message or a server. */
+const nameKeys = ['id', 'src', 'dest'] as const
 
 const skippedKinds: Partial<Record<Message['kind'], string>> = {
   client: "clients' messages",

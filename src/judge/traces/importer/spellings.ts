@@ -16,6 +16,8 @@ export const spellings = {
   matchIndex: 'matchindex matchidx lastappended',
   /** Only read if a mapping names it, because it may be no more than a hint. */
   nextIndex: '',
+  /** Only read if a mapping names it. It marks a refusal that says nothing about the log. */
+  busy: '',
   lastIncludedIndex:
     'lastincludedindex lastincludedlogindex lastincludeindex lastincludedidx snapshotindex',
   lastIncludedTerm: 'lastincludedterm lastincludedlogterm lastincludeterm snapshotterm',

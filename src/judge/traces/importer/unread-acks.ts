@@ -15,7 +15,11 @@ interface UnreadAck extends Sighting {
   readonly meaning: 'matchIndex' | 'nextIndex'
 }
 
-const commitRules: readonly RuleName[] = ['commit-without-majority', 'commit-of-older-term']
+const commitRules: readonly RuleName[] = [
+  'commit-without-majority',
+  'commit-of-older-term',
+  'applies-uncommitted',
+]
 const promiseRules: readonly RuleName[] = [...holdingRules, 'unsaved']
 const advice =
   'Name it in a mapping. If the leader does not use it so, write "matchIndex": null there.'
@@ -42,8 +46,9 @@ export class UnreadAcks {
     if (transit?.deliveredLine != null) this.deliver(transit.sent)
     for (const finding of findings) {
       if (promiseRules.includes(finding.rule)) this.doubtPromise(run, finding)
-      if (commitRules.includes(finding.rule) && transit)
-        this.doubtCommit(run, finding, termOf(transit.message) ?? 0)
+      if (!commitRules.includes(finding.rule)) continue
+      const term = transit ? termOf(transit.message) : run.server(finding.node).highestSent?.term
+      this.doubtCommit(run, finding, term ?? 0)
     }
   }
 

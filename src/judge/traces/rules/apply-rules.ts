@@ -1,9 +1,10 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
-import { cite, label } from './citations'
-import type { Knowledge } from './knowledge'
+import { cite, entryName, label } from './citations'
+import type { Knowledge, KnownEntry, ServerFacts } from './knowledge'
 import { vouchAdvice } from '../doubt'
 import type { TraceEvent } from '../trace'
-import { compareCommands, showsMore } from './commands'
+import type { Citation } from '../verdict'
+import { compareCommands, compareWithEntry, showsMore } from './commands'
 
 type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
 
@@ -26,6 +27,14 @@ export function checkApply(run: Knowledge, event: ApplyEvent): void {
   if (last === null) checkFirstApply(run, event)
   else if (index !== last.index + 1) checkJump(run, event, last)
   checkSameCommand(run, event)
+  if (!run.mayCompareApplies) return
+  if (run.members.size > 0 && !run.members.has(node) && !run.membersChange)
+    return run.report.remark(
+      'apply-stranger',
+      `${label(node)} is not among the members, so its apply lines are not compared with the log or the commits. Give each server one name.`,
+    )
+  checkCommitted(run, event)
+  checkEntry(run, event)
 }
 
 /** The server applies another index than the one after its last. */
@@ -98,4 +107,85 @@ function checkSameCommand(run: Knowledge, event: ApplyEvent): void {
       index,
     )
   }
+}
+
+/** A server knows of a commit from a leader's message or, as the leader, from a majority's acknowledgements. */
+function checkCommitted(run: Knowledge, { node, index, line }: ApplyEvent): void {
+  const { majority } = run
+  const server = run.server(node)
+  // A single server commits without a message.
+  if (majority === null || majority === 1) return
+  const informants = server.mayKnowMoreCommits ? [...run.servers.values()] : [server]
+  if (informants.some((each) => index <= run.commitBound(each))) return
+  const term = server.highestSent?.term ?? 0
+  const mayLead = server.candidacies.has(term) || run.leaderOf(term) === node
+  // Before the first election, the entry may be from bootstrapping or from an earlier run's disk.
+  if (!mayLead && run.leaders.size === 0) return
+  const known = run.commitBound(server)
+  const knowledge = known > run.placeholder ? `commits only up to index ${known}` : 'no commit'
+  const acks = [...(server.acks.get(term) ?? [])]
+  const proof = acks.map(([name, ack]) =>
+    cite(ack.line, name, `acknowledges up to index ${ack.index}`),
+  )
+  const request = server.lastDelivered
+  if (request?.message.kind === 'AppendEntries')
+    proof.push(
+      cite(request.line, request.src, `sends leaderCommit ${request.message.leaderCommit}`),
+    )
+  const copies = 1 + acks.filter(([, ack]) => ack.index >= index).length
+  if (mayLead && copies < majority) run.shortfall ??= { node, term, count: copies, line }
+  run.report.accuse(
+    'applies-uncommitted',
+    `${label(node)} applies index ${index}, although it knows of ${knowledge}`,
+    proof,
+    index,
+  )
+}
+
+/** The server must have the entry that is committed at this index, and must apply that entry's command. */
+function checkEntry(run: Knowledge, event: ApplyEvent): void {
+  const { node, index } = event
+  const server = run.server(node)
+  const committed = committedEntry(run, server, index)
+  if (committed?.entry.command == null || event.command === null) run.counts.appliesWithoutEntry++
+  if (committed === null) return
+  const { entry, proof } = committed
+  const difference = compareWithEntry(run, event, entry)
+  if (difference !== null) {
+    const [applied, logged] = difference
+    const text = `The log has ${entryName(entry)} with the command ${logged}`
+    run.report.accuse(
+      'applies-wrong-entry',
+      `${label(node)} applies ${applied} at index ${index}, where the log has ${logged}`,
+      [{ line: entry.commandLine ?? entry.line, text }, ...proof],
+      index,
+    )
+  } else if (run.members.has(node) && !run.couldHave(server, entry))
+    run.report.accuse(
+      'applies-wrong-entry',
+      `${label(node)} applies index ${index}, although it can't have the committed ${entryName(entry)}`,
+      proof,
+      index,
+      wholeAndInOrder,
+    )
+}
+
+/** Null if the messages so far don't show which entry is committed at an index. */
+function committedEntry(
+  run: Knowledge,
+  { ownCommit }: ServerFacts,
+  index: number,
+): { readonly entry: KnownEntry; readonly proof: readonly Citation[] } | null {
+  const latest = run.announcements.at(-1)
+  if (latest !== undefined && index <= latest.index) {
+    const entry = run.entryAt(latest.leader.term, index)
+    const act = `announces the entries up to ${latest.index} as committed`
+    return entry === undefined
+      ? null
+      : { entry, proof: [cite(latest.line, latest.leader.node, act)] }
+  }
+  // A leader applies an entry before it announces the commit.
+  if (ownCommit === null || index > ownCommit.index) return null
+  const entry = run.entryAt(ownCommit.term, index)
+  return entry === undefined ? null : { entry, proof: [] }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { replicated } from '../testing/trace-builder'
+import { replicated, TraceBuilder } from '../testing/trace-builder'
 
 const put = { command: 'put', key: 'x', value: 1 }
 const passesWithRemark = {
@@ -9,7 +9,11 @@ const passesWithRemark = {
 }
 
 function applying(...commands: object[]) {
-  const t = replicated()
+  const t = new TraceBuilder()
+  const entries = [{ term: 1, op: 'put', key: 'x', value: 1 }]
+  t.elect('a', 'b', 1)
+  t.accept(t.append('a', 'b', 1, [0, 0], entries))
+  for (const node of ['b', 'c']) t.append('a', node, 1, [0, 0], entries, 1)
   for (const [at, command] of commands.entries())
     t.add({ ev: 'apply', node: 'abc'[at], index: 1, ...command })
   return t.verdict()

@@ -1,6 +1,7 @@
+import { parseJson } from '../../../core/lib/json'
 import { printable } from '../../../core/lib/printable'
-import type { Knowledge, SeenCommand } from './knowledge'
-import type { Command } from '../trace'
+import type { Knowledge, KnownEntry, SeenCommand } from './knowledge'
+import { type Command, isObject, type Position } from '../trace'
 
 const partsOf = ({ command, parts }: Command): readonly (string | null)[] => parts ?? [command]
 
@@ -30,6 +31,64 @@ export function compareCommands(
     `the command at index ${index} can't be compared with line ${first.line}, because one of the two leaves out all or a part of it. Write it the same way everywhere, and give a no-op a command too, such as "noop".`,
   )
   return null
+}
+
+/** These bound the memory and the time that forms take. */
+const formLimits = { forms: 100, characters: 200, neighbours: 8 } as const
+
+/**
+ * Compares an applied command with its entry's. Returns both in words if they differ.
+ *
+ * A log may hold a command encoded, or wrapped in a client's request, while an `apply` line has it plain. So a difference
+ * counts only if the two seem to be written the same way: they have one form, or entries of this form have been applied
+ * as they are, or the applied command is that of an entry nearby. Otherwise the verdict says that they were not compared.
+ */
+export function compareWithEntry(
+  run: Knowledge,
+  { command: applied, line }: SeenCommand,
+  { command: logged, index, term }: KnownEntry,
+): readonly string[] | null {
+  if (applied === null || logged === null) return null
+  const { sharedForms } = run
+  const form = formOf(logged)
+  if (applied === logged) {
+    if (sharedForms.size < formLimits.forms) sharedForms.add(form)
+    return null
+  }
+  const isWrittenAlike =
+    form === formOf(applied) || sharedForms.has(form) || isNearby(run, applied, { index, term })
+  if (isWrittenAlike && contradicts(parseJson(applied), parseJson(logged)))
+    return contrast(applied, logged)
+  run.otherFormLine ??= line
+  return null
+}
+
+/** A command's JSON with its keys and punctuation, and with one sign for each word or number: "x=12" becomes "a=0". */
+function formOf(command: string): string {
+  return command
+    .slice(0, formLimits.characters)
+    .replace(
+      /("[^"]*":)|(-?\d+)|(\p{Lu}+)|\p{L}+/gu,
+      (_, key?: string, number?: string, capitals?: string) => {
+        if (key !== undefined) return key
+        if (number !== undefined) return '0'
+        return capitals === undefined ? 'a' : 'A'
+      },
+    )
+}
+
+function isNearby(run: Knowledge, command: string, { index, term }: Position): boolean {
+  const entries = run.entries.get(term)?.byIndex
+  for (let at = index - formLimits.neighbours; at <= index + formLimits.neighbours; at++)
+    if (entries?.get(at)?.command === command) return true
+  return false
+}
+
+/** Whether two values differ in a part that both show, and show as the same type. */
+function contradicts(a: unknown, b: unknown): boolean {
+  if (isObject(a) && isObject(b)) return Object.keys(a).some((key) => contradicts(a[key], b[key]))
+  const isSameType = typeof a === typeof b && Array.isArray(a) === Array.isArray(b)
+  return isSameType && JSON.stringify(a) !== JSON.stringify(b)
 }
 
 /** In characters. */

@@ -47,6 +47,8 @@ export function deliver(run: Knowledge, transit: Transit | null, line: number): 
   server.highestDelivered = Math.max(server.highestDelivered, termOf(message) ?? 0)
   if (transit.commitIndex !== null)
     server.commitBound = Math.max(server.commitBound, transit.commitIndex - run.commitOffset)
+  else if (message.kind === 'other' || message.kind === 'Heartbeat')
+    server.mayKnowMoreCommits = true
   // An unknown message with a commit index may bring the committed state along.
   if (message.kind === 'other')
     server.mayHaveUpTo = Math.max(server.mayHaveUpTo, transit.commitIndex ?? -1)
@@ -151,7 +153,10 @@ function raiseCommitBound(run: Knowledge, leader: ServerFacts, term: number): vo
   const onAll = indexes[run.members.size - 2] ?? -1
   if (onMajority <= leader.commitBound) return
   const isOwnTerm = (run.termInLeaderLog(term, onMajority) ?? term) === term
-  leader.commitBound = Math.max(leader.commitBound, isOwnTerm ? onMajority : onAll)
+  const index = isOwnTerm ? onMajority : onAll
+  if (index <= leader.commitBound) return
+  leader.commitBound = index
+  leader.ownCommit = { index, term }
 }
 
 /** The request that a reply answers, or null if that is not certain. `named` is the one that its id names. */

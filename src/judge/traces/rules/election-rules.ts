@@ -5,6 +5,7 @@ import {
   holdingsFrom,
   type Knowledge,
   type Position,
+  put,
   type ServerFacts,
   type Transit,
   type Vote,
@@ -25,6 +26,8 @@ export function checkCandidacy(
   // A server that shows its disk may lose an unsaved candidacy in a crash, whose line may be missing.
   const needs = run.hasStates || run.hasSkippedStates ? wholeAndInOrder : []
   castVote(run, server, term, { node: server.name, line: sent.line, needs })
+  const asked = server.asked.get(term) ?? put(server.asked, term, new Set<string>())
+  asked.add(sent.dest)
   if (server.candidacies.has(term)) return
   const stands = `${label(server.name)} stands in term ${term} with ${logEnding(last)}`
   if (!run.couldHave(server, last))
@@ -69,11 +72,17 @@ export function checkVote(
 }
 
 /** A server sends its first message as the leader of a term. */
-export function checkElected(run: Knowledge, server: ServerFacts, term: number): void {
+export function checkElected(
+  run: Knowledge,
+  server: ServerFacts,
+  term: number,
+  firstLine: number,
+): void {
   const { name } = server
   const { majority } = run
   const votes = [...(server.votes.get(term) ?? [])].filter(([voter]) => voter !== name)
   if (majority === null || votes.length + 1 >= majority) return
+  run.shortfall ??= { node: name, term, count: votes.length + 1, line: firstLine }
   const candidacy = server.candidacies.get(term)
   const proof = votes.map(([voter, { line }]) => cite(line, voter, `votes for ${label(name)}`))
   if (candidacy !== undefined) proof.unshift(cite(candidacy.line, name, `stands in term ${term}`))

@@ -115,6 +115,10 @@ export class ServerFacts {
   readonly name: string
   status: 'unknown' | 'up' | 'down' = 'unknown'
   crashLine = 0
+  /** Its latest boot line. */
+  bootLine = 0
+  /** Its first boot line, if it has neither sent nor crashed before that. */
+  joinLine = 0
   /** `crashLine` is a boot line, which had no crash line before it. */
   isCrashImplied = false
   /** How many requests it may still answer while it dies. */
@@ -126,6 +130,10 @@ export class ServerFacts {
   holding: Holding | null = null
   /** An upper bound of the server's commitIndex. */
   commitBound = -1
+  /** The highest index that it may have committed as a leader, with the term that it led. */
+  ownCommit: Position | null = null
+  /** It has got a message that may tell of a commit in a way that is not read. */
+  mayKnowMoreCommits = false
   /** The server may have any entry up to this index, from a snapshot or from entries that the trace only counts. */
   mayHaveUpTo = -1
   lastApplied: { readonly index: number; readonly line: number } | null = null
@@ -153,6 +161,8 @@ export class ServerFacts {
   readonly delivered = new Map<number, { lowestPrevious: number; highestEnd: number }>()
   readonly votedFor = new Map<number, Vote>()
   readonly candidacies = new Map<number, Sighting>()
+  /** The servers that it has asked for a vote. */
+  readonly asked = new Map<number, Set<string>>()
   readonly votes = new Map<number, Map<string, Sighting>>()
   readonly acks = new Map<number, Map<string, Sighting>>()
 
@@ -214,6 +224,12 @@ export class Knowledge {
   namesSnapshot = false
   /** The first refusal that only a compaction can explain. */
   lostEntry: Verdict['lostEntry'] = null
+  /** The first time that a leader acts without a majority. `count` is its votes or copies, with its own. */
+  shortfall: { node: string; term: number; count: number; line: number } | null = null
+  /** The first `apply` line whose command can't be compared with its entry's, because they are written differently. */
+  otherFormLine: number | null = null
+  /** The forms of the commands that an `apply` line and its entry have written alike. */
+  readonly sharedForms = new Set<string>()
   /** The servers seem to begin anew, so the start line of another run may be missing. */
   mayHaveBegunAgain = false
   /** An entry's own index has shown that its message may be recorded without some entries. */
@@ -245,6 +261,7 @@ export class Knowledge {
     entries: 0,
     applies: 0,
     appliedCommands: 0,
+    appliesWithoutEntry: 0,
   }
   readonly servers = new Map<string, ServerFacts>()
   readonly leaders = new Map<number, Leader>()
@@ -289,6 +306,11 @@ export class Knowledge {
   /** null if votes and acknowledgements can't be counted. */
   get majority(): number | null {
     return this.hasBeginning && !this.membersChange ? Math.floor(this.members.size / 2) + 1 : null
+  }
+
+  /** False if the log counts from 0 and no `apply` line does, since a state machine may then count from 1. */
+  get mayCompareApplies(): boolean {
+    return (this.origin ?? 0) >= 0 || this.applied.has(0)
   }
 
   server(name: string): ServerFacts {

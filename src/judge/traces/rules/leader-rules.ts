@@ -40,7 +40,7 @@ export function checkLeader(
     learnIndexing(run, message)
   }
   const server = run.server(node)
-  if (!run.leaders.has(term)) checkElected(run, server, term)
+  if (!run.leaders.has(term)) checkElected(run, server, term, line)
   const leader =
     run.leaders.get(term) ??
     put(run.leaders, term, {
@@ -352,6 +352,7 @@ function accuseOfEarlyCommit(
     const text = `${announces}, before a majority has acknowledged an entry of that term`
     run.report.accuse('commit-of-older-term', text, proof, commit)
   } else {
+    run.shortfall ??= { node: leader.node, term: leader.term, count: copies, line }
     const text = `${announces}, when it knows of ${copies} of the ${majority} copies that it needs, counting its own`
     run.report.accuse('commit-without-majority', text, proof, commit)
   }

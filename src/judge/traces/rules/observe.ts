@@ -148,7 +148,13 @@ function checkRequest(
   if (run.listedMembers.size > 0 && !run.membersChange && !isBetweenMembers)
     run.report.doubt('stranger', {
       text: `${label(run.members.has(sent.src) ? sent.dest : sent.src)} is not among the start line's nodes. Give each server one name. If it is a new server, write "membersChange": true there.`,
-      undermines: ['two-votes', 'two-leaders', 'accepts-mismatch', 'applies-out-of-order'],
+      undermines: [
+        'two-votes',
+        'two-leaders',
+        'accepts-mismatch',
+        'applies-out-of-order',
+        'applies-wrong-entry',
+      ],
       allowsPass: true,
     })
   if (run.listedMembers.size > 0) noteStrangers(run, sent)
@@ -226,6 +232,8 @@ function crash(server: ServerFacts, line: number): void {
 }
 
 function boot(run: Knowledge, server: ServerFacts, line: number): void {
+  server.bootLine = line
+  if (server.status === 'unknown' && server.highestSent === null) server.joinLine = line
   // A restart may lack its crash line. But a server may also send before its first boot line is written.
   if (server.status === 'up') crash(server, line)
   else if (server.status === 'unknown' && server.holding !== null) server.crashLine = line

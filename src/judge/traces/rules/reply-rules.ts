@@ -131,6 +131,7 @@ function checkRefusal(
   request: Transit,
   append: MessageOf<'AppendEntries'>,
 ): void {
+  if (reply.isBusy === true) return
   const server = run.server(request.sent.dest)
   // Without recv lines, a duplicate may still arrive unseen.
   request.unanswered--
@@ -174,6 +175,7 @@ function checkRefusal(
     `${label(server.name)} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,
     [...citeHolding(server, held), citeRequest(request), ...citeLoss(server, held, previous.index)],
     previous.index,
+    reply.isBusy === undefined ? ['never-busy'] : [],
   )
 }
 
@@ -199,6 +201,8 @@ function checkMatchIndex(
       text,
       request === null ? [] : [citeRequest(request)],
       matchIndex,
+      // A former leader of fewer voters may have committed more than `commitBound` says.
+      server.acks.size > 0 ? ['fixed-voters'] : [],
     )
 }
 

@@ -22,7 +22,10 @@ const violations: readonly [RuleName, string, (t: TraceBuilder) => number[], obj
   [
     'applies-differently',
     'what another skipped',
-    (t) => [t.apply('a', 1), t.apply('b', 1), t.apply('a', 3), t.apply('b', 2)].slice(2),
+    (t) => {
+      t.commit(3)
+      return [t.apply('a', 1), t.apply('b', 1), t.apply('a', 3), t.apply('b', 2)].slice(2)
+    },
   ],
   ['two-votes', 'standing after a vote', (t) => [vote, t.stand('b', 'c', 1, [2, 1])]],
   [
@@ -182,9 +185,35 @@ const violations: readonly [RuleName, string, (t: TraceBuilder) => number[], obj
   [
     'applies-out-of-order',
     'skipping what another applied',
-    (t) => [t.apply('b', 2), t.apply('a', 1), t.apply('a', 3)],
+    (t) => {
+      t.commit(3)
+      return [t.apply('b', 2), t.apply('a', 1), t.apply('a', 3)]
+    },
   ],
   ['applies-differently', 'two commands', (t) => [t.apply('a', 1), t.apply('b', 1, 'y')]],
+  [
+    'applies-uncommitted',
+    'a leader that has no acknowledgement',
+    (t) => {
+      t.undelivered(t.append('a', 'b', 1, [2, 1], [1]))
+      return [ack, t.apply('a', 3)]
+    },
+  ],
+  [
+    'applies-uncommitted',
+    'a follower that was told of no commit',
+    (t) => [entries, t.apply('b', 1)],
+  ],
+  [
+    'applies-wrong-entry',
+    'another command than the log has',
+    (t) => [entries, t.apply('a', 1, 'y')],
+  ],
+  [
+    'applies-wrong-entry',
+    'a committed entry that never arrived',
+    (t) => [t.append('a', 'c', 1, [0, 0], [], 2), t.apply('c', 1)],
+  ],
 ]
 
 describe('forbidden', () => {
@@ -371,6 +400,7 @@ describe('allowed', () => {
     [
       'applying after a snapshot',
       (t) => [
+        t.commit(3),
         t.apply('a', 2),
         t.apply('c', 1),
         t.add({ ev: 'apply', node: 'c', index: 2, snapshot: true }),
@@ -418,7 +448,7 @@ describe('remarks', () => {
     ],
     ["Is lastLogIndex the log's length?", (t) => t.stand('b', 'a', 2, [3, 1])],
     ['takes that field as matchIndex', (t) => t.accept(t.append('a', 'b', 1), { index: 3 })],
-    ['a applies index 3 after index 1', (t) => [t.apply('a', 1), t.apply('a', 3)]],
+    ['a applies index 3 after index 1', (t) => [t.commit(3), t.apply('a', 1), t.apply('a', 3)]],
     [
       'whom it already follows',
       (t) => [t.stand('c', 'b', 1), t.append('a', 'c', 1), t.elect('a', 'c', 1)],
@@ -457,6 +487,7 @@ it('takes a first entry of term 0 for a placeholder after a snapshot too', () =>
 
 it('doesn’t compare a value in an apply line that may be a result', () => {
   const t = replicated()
+  t.commit()
   t.add({ ev: 'apply', node: 'a', index: 1, command: 'incr', key: 'k', value: 1 })
   t.add({ ev: 'apply', node: 'b', index: 1, command: 'incr', key: 'k' })
   expect(t.verdict().result).toBe('nothing forbidden')

@@ -68,6 +68,13 @@ export class TraceBuilder {
     return this.send(src, dest, { term, prevLogIndex, prevLogTerm, entries, leaderCommit })
   }
 
+  /** After `replicated`: a sends b and c the entries up to `count`, and tells them that all are committed. */
+  commit(count = 2): void {
+    const entries = Array.from({ length: count }, () => 1)
+    this.accept(this.append('a', 'b', 1, [0, 0], entries))
+    for (const node of ['b', 'c']) this.append('a', node, 1, [0, 0], entries, count)
+  }
+
   restart(node: string): number {
     this.add({ ev: 'crash', node })
     return this.add({ ev: 'boot', node }) - 1

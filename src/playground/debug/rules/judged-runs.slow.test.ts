@@ -53,6 +53,23 @@ it.each([1, 3, 5, 9])(
   },
 )
 
+it('a correct run whose start line hides that its members change is accused only with that assumption', () => {
+  let doubted = 0
+  // In seed 94, a server that is left as the only voter commits without a message.
+  for (const seed of [...Array(12).keys(), 94]) {
+    const [start, ...rest] = fuzzerTraces.clockless(seed)
+    if (start?.membersChange !== true) continue
+    const nodes = [...new Set(rest.flatMap(({ src, dest, node }) => [src, dest, node]))].filter(
+      Boolean,
+    )
+    const hiding = { ...start, nodes, membersChange: undefined, complete: true }
+    const { result, finding } = verdictOf([hiding, ...rest])
+    if (result !== 'nothing forbidden') doubted++
+    if (finding !== null) expect(finding.assumes, `seed ${seed}`).toContain('fixed-voters')
+  }
+  expect(doubted, 'runs in which the change matters').toBeGreaterThan(0)
+})
+
 describe('the judge notices a rule that is switched off', () => {
   it.each<[keyof Rules, RuleName]>([
     ['oneVotePerTerm', 'two-votes'],

@@ -1,7 +1,7 @@
 import { judgeTrace } from '../../../judge/traces/judge'
 import type { Verdict } from '../../../judge/traces/verdict'
 import { createDice } from '../../../core/lib/dice'
-import { lastIndex, type Rules } from '../../../core/raft/index'
+import { entryAt, lastIndex, logIndex, type Rules, type ServerId } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import { apply } from '../../../core/world/apply'
@@ -37,6 +37,7 @@ export function traceOfRun(first: World, records: readonly WorldRecord[]): Trace
   for (const record of records) {
     const applied = apply(world, record)
     if (applied.divergence !== null) throw new Error(applied.divergence)
+    const before = world
     world = applied.world
     const t = world.at / 1000
     if (record.type === 'duplicate') ids.set(record.copy, ids.get(record.message) ?? 0)
@@ -66,6 +67,7 @@ export function traceOfRun(first: World, records: readonly WorldRecord[]): Trace
       membersChange ||=
         body.type === 'AppendEntries' && body.entries.some(({ type }) => type === 'configuration')
     }
+    lines.push(...applyLines(before, world, record.server, t))
   }
   const slots = Object.values(first.servers)
   const nodes = slots.map(({ id }) => id)
@@ -75,6 +77,31 @@ export function traceOfRun(first: World, records: readonly WorldRecord[]): Trace
     ({ disk, server }) => (server?.raft ?? disk).snapshot !== null,
   )
   return [{ ev: 'start', nodes, membersChange, late, compacts }, ...lines]
+}
+
+/** What a server has applied in one step. Entries that it has compacted at once count as a snapshot. */
+function applyLines(before: World, after: World, node: ServerId, t: number): Trace {
+  const [old, server] = [before, after].map(({ servers }) => servers[node]?.server)
+  if (!old || !server || server.lastApplied === old.lastApplied) return []
+  const { log } = server.raft
+  const lines: TraceLine[] = []
+  if (log.baseIndex > old.lastApplied)
+    lines.push({ ev: 'apply', t, node, index: log.baseIndex, snapshot: true })
+  for (
+    let index = Math.max(old.lastApplied, log.baseIndex) + 1;
+    index <= server.lastApplied;
+    index++
+  ) {
+    const entry = entryAt(log, logIndex(index))
+    lines.push({
+      ev: 'apply',
+      t,
+      node,
+      index,
+      command: entry?.type === 'command' ? entry.command : null,
+    })
+  }
+  return lines
 }
 
 const inOrder = new Intl.Collator('en', { numeric: true }).compare
@@ -148,7 +175,8 @@ function writtenLate(trace: Trace, seed: number): Trace {
     for (const [at, next] of lines.entries()) {
       waiting = waiting.filter(({ line, due }) => {
         const node = line.src ?? receivers.get(line.id)
-        const isDue = due <= at || next.id === line.id || next.node === node
+        const isDue =
+          due <= at || next.id === line.id || (next.node === node && next.ev !== 'apply')
         if (isDue) written.push(line)
         return !isDue
       })
