@@ -313,7 +313,9 @@ describe('every file keeps the rules', () => {
     expect(matching(/addEventListener\(\s*'storage'/)).toEqual([
       'src/runtime/adapters/web-storage.ts',
     ])
-    expect(matching(/\bopenStored\((?!storageKeys\.)/)).toEqual([])
+    expect(matching(/(?<!function )\bopenStored(Work)?\((?!\s*storageKeys\.)/)).toEqual([
+      'src/runtime/storage/stored-work.ts',
+    ])
   })
 
   it('only route.ts knows the form of an address', () => {

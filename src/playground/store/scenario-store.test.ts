@@ -10,8 +10,15 @@ const put = (cluster: string, value: unknown) =>
 async function reload(cluster = 'main') {
   vi.resetModules()
   const page = await import('./scenario-store')
-  page.keepScenario('', cluster)
-  return { ...page, state: page.scenarioStore.getState }
+  const { keepScenario } = await import('./scenario-memory')
+  const { unsavedWork } = await import('../../runtime/storage/work-writer')
+  keepScenario('', cluster)
+  /** The name and the text of each file that "Not saved" offers. */
+  async function offered(): Promise<readonly (readonly string[])[]> {
+    const files = await Promise.all(unsavedWork.getState().map(async (work) => work.file()))
+    return Promise.all(files.map(async (file) => [file.name, await file.text()]))
+  }
+  return { ...page, offered, state: page.scenarioStore.getState }
 }
 
 beforeEach(() => {
@@ -31,7 +38,8 @@ describe('a scenario that was typed', () => {
     vi.resetModules()
     const page = await import('./scenario-store')
     page.editScenario('typed at once')
-    page.keepScenario('', 'main')
+    const { keepScenario } = await import('./scenario-memory')
+    keepScenario('', 'main')
     const { text, drafts } = page.scenarioStore.getState()
     expect([text, ...drafts.map((draft) => draft.text)]).toEqual([
       'typed at once',
@@ -106,17 +114,48 @@ describe('a scenario that was typed', () => {
     expect(state()).toMatchObject({ name: 'scenario', text: 'mine', drafts: [] })
   })
 
-  it('is the oldest to go where there are too many, or too much', async () => {
-    const { editScenario, openScenario, state, mostDrafts } = await reload()
+  it('is stored among any number of drafts, and offered as a file beyond a million characters', async () => {
+    const { editScenario, openScenario, state, offered } = await reload()
     const write = (text: string) => {
       editScenario(text)
       openScenario('example', 'x')
     }
-    for (let i = 0; i <= mostDrafts; i++) write(`text ${i}`)
-    expect(state().drafts).toHaveLength(mostDrafts)
-    expect(state().drafts.at(-1)?.text).toBe('text 1')
-    write('x'.repeat(2_000_000))
-    expect(state().drafts).toHaveLength(1)
+    for (let i = 0; i < 30; i++) write(`text ${i}`.padEnd(33_000))
+    expect(await offered()).toEqual([])
+    write('one more'.padEnd(33_000))
+    expect(await offered()).toEqual([['scenario.raft', 'text 0'.padEnd(33_000)]])
+    expect(state().drafts).toHaveLength(31)
+    expect((await reload()).state().drafts).toHaveLength(30)
+  })
+
+  it('is offered as a file while the storage is full, also once it is a draft', async () => {
+    const { editScenario, openScenario, offered } = await reload()
+    editScenario('stored')
+    storage.condition = 'full'
+    openScenario('example', 'first')
+    expect(await offered()).toEqual([])
+    editScenario('refused')
+    openScenario('example', 'second')
+    editScenario('refused too')
+    expect(await offered()).toEqual([
+      ['first.raft', 'refused'],
+      ['second.raft', 'refused too'],
+    ])
+    storage.condition = 'working'
+    dispatchEvent(new Event('pagehide'))
+    expect(await offered()).toEqual([])
+    expect((await reload()).state()).toMatchObject({
+      text: 'refused too',
+      drafts: [{ text: 'refused' }, { text: 'stored' }],
+    })
+  })
+
+  it('is stored again if the site’s data is cleared while the page is open', async () => {
+    const { editScenario } = await reload()
+    editScenario('mine')
+    storage.local.clear()
+    dispatchEvent(new Event('pagehide'))
+    expect((await reload()).state().text).toBe('mine')
   })
 
   it('is not mixed up with that of another tab, whose cluster is another', async () => {

@@ -1,8 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
 import { readText } from '../../runtime/adapters/decode-text'
-import { storageKeys } from '../../runtime/storage/keys'
-import { openStored } from '../../runtime/storage/stored'
 import { RequestError } from '../../core/lib/request-error'
 import { isTooLong, limits } from '../../runtime/scenario/language/words'
 
@@ -28,14 +26,7 @@ timeout S1
 settle
 expect leader=S1
 `
-const blank = { name: 'scenario', text: empty, isTyped: false }
-
-/**
- * The most drafts kept, and the most characters in all of them. The newest is kept whatever its
- * length.
- */
-export const mostDrafts = 20
-const mostLetters = 1_000_000
+export const blank = { name: 'scenario', text: empty, isTyped: false }
 
 export const scenarioStore = createStore<ScenarioText>(() => ({
   ...blank,
@@ -129,62 +120,10 @@ export function resumeDraft(original: Draft): void {
 }
 
 /** The drafts after another text replaces the one in the editor. */
-function draftsNow(): readonly Draft[] {
+export function draftsNow(): readonly Draft[] {
   const { name, text, isTyped, drafts } = scenarioStore.getState()
   if (!isTyped) return drafts
-  const all = [{ name, text }, ...drafts.filter((each) => each.text !== text)].slice(0, mostDrafts)
-  let letters = 0
-  return all.filter((each, i) => (letters += each.text.length) <= mostLetters || i === 0)
-}
-
-/**
- * Restores what was typed on an earlier visit, and stores everything typed from now on. If there is a new text already,
- * it stays, and the earlier one becomes a draft. Each cluster has its own key, so tabs never overwrite each other.
- */
-export function keepScenario(site: string, cluster: string): void {
-  const stored = openStored(storageKeys.scenarioDrafts, site)
-
-  function load(name: string): SavedScenario | null {
-    const found = stored.read(name)
-    if (found === null) return null
-    const { text, isTyped, savedAt } = found
-    const drafts = found.drafts.filter((each) => !isTooLong(each.text))
-    if (text === null || isTooLong(text)) return { scenario: { ...blank, drafts }, savedAt }
-    return { scenario: { name: found.name, text, isTyped, drafts }, savedAt }
-  }
-
-  function loadOtherDrafts(): void {
-    const otherDrafts = stored
-      .names()
-      .flatMap((name) => (name === cluster ? [] : (load(name) ?? [])))
-      .toSorted((a, b) => b.savedAt - a.savedAt)
-      .flatMap(({ scenario: { name, text, isTyped, drafts } }) =>
-        isTyped ? [{ name, text }, ...drafts] : drafts,
-      )
-    scenarioStore.setState({ otherDrafts })
-  }
-
-  const earlier = load(cluster)
-  const now = scenarioStore.getState()
-  if (earlier !== null) {
-    scenarioStore.setState(earlier.scenario)
-    if (now !== scenarioStore.getInitialState())
-      scenarioStore.setState({
-        ...now,
-        drafts: [...now.drafts, ...draftsNow()].slice(0, mostDrafts),
-      })
-  }
-  scenarioStore.subscribe(({ otherDrafts, ...own }, before) => {
-    if (otherDrafts === before.otherDrafts) stored.write(cluster, { ...own, savedAt: Date.now() })
-  })
-  loadOtherDrafts()
-  stored.subscribe(loadOtherDrafts)
-}
-
-interface SavedScenario {
-  readonly scenario: Omit<ScenarioText, 'otherDrafts'>
-  /** In milliseconds since 1970. */
-  readonly savedAt: number
+  return [{ name, text }, ...drafts.filter((each) => each.text !== text)]
 }
 
 /** The name of a file or path without folders and `.raft`. */

@@ -1,5 +1,6 @@
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
+import { jsonFile, openStoredWork } from '../../runtime/storage/stored-work'
 import { debugPage, hasOwnRun, modeOf, replacedLessons, type Page } from '../../route'
 import { foldIds, grains, type ViewState, type ViewStore } from './selection-store'
 
@@ -38,12 +39,19 @@ export function recallPage(site: string, isGreeted: boolean): Page {
 export function keepView(store: ViewStore, site: string): void {
   const view = openStored(storageKeys.view, site)
   const folds = openStored(storageKeys.folds, site)
-  const progress = openStored(storageKeys.progress, site)
+  const progress = openStoredWork(
+    storageKeys.progress,
+    { what: () => 'your progress in the course', file: (names) => jsonFile(names, 'progress') },
+    site,
+  )
   /** True while the store takes over stored values. Writing those back would wake the other tabs again. */
   let isLoading = false
 
   function saveProgress(names: readonly string[]): void {
-    if (names.length > 0) progress.write('done', names)
+    if (names.length === 0) return
+    const known = currentNames(progress.read('done') ?? [])
+    const added = currentNames(names).filter((name) => !known.includes(name))
+    if (added.length > 0) progress.write('done', added)
   }
 
   function load(): void {

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 
 import { storageKeys, type StorageKey } from './keys'
 import { openStored } from './stored'
+import { jsonFile, openStoredWork } from './stored-work'
 import { stubStorage } from './testing/fake-storage'
 
 type KeyName = keyof typeof storageKeys
@@ -218,15 +219,15 @@ describe.each(rows)('$id', ({ row, key, siteKey = key, name, a, b, merged, partl
   })
 
   it.each(['full', 'blocked'] as const)(
-    'outlasts a storage that is %s for a while',
+    'as work, outlasts a storage that is %s for a while',
     (condition) => {
       const storage = stubStorage()
-      const tab = openStored(row)
+      const open = () => openStoredWork(row, { what: () => 'it', file: jsonFile })
       storage.condition = condition
-      expect(tab.write(name, a)).toBe(false)
-      expect(tab.read(name)).toEqual(a)
+      expect(open().write(name, a)).toBe(false)
+      expect(open().read(name)).toEqual(a)
       storage.condition = 'working'
-      expect(tab.write(name, b)).toBe(true)
+      expect(open().write(name, b)).toBe(true)
       expect(openStored(row).read(name)).toEqual(merged)
     },
   )

@@ -13,12 +13,9 @@ import type { StorageKey } from './keys'
 export interface Stored<T> {
   /** Null if there is no value, or none that can be read. */
   read(name: string): T | null
-  /** Like `read`, but without the changes that the storage has refused. */
-  readSaved(name: string): T | null
   /**
    * Merges a change into what is stored now. Pass only what the user has just changed: a whole copy would undo what
-   * other tabs did. Returns false if the storage is blocked or full. `read` then includes the change all the same, and
-   * the next write of this name tries again.
+   * other tabs did. Returns false if the storage is blocked or full.
    */
   write(name: string, change: T): boolean
   remove(name: string): void
@@ -27,38 +24,22 @@ export interface Stored<T> {
   subscribe(listener: () => void): () => void
 }
 
-/** `site` is the result of `nameSite`. Only the rows that are kept for each site use it. */
+/**
+ * `site` is the result of `nameSite`. Only the rows that are kept for each site use it. For what a person has made, use
+ * `openStoredWork`, which reports a failed write.
+ */
 export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
   const { area, schema, merge } = key
-  const prefix = `${key.prefix}/${key.isPerSite ? site : ''}`
-  /** The changes that the storage has refused. */
-  const unsaved = new Map<string, T>()
+  const prefix = prefixOf(key, site)
 
-  function merged(earlier: T | null | undefined, change: T): T {
-    return earlier == null ? change : merge(earlier, change)
-  }
-
-  function readSaved(name: string): T | null {
+  function read(name: string): T | null {
     const parsed = v.safeParse(schema, getItem(area, prefix + name))
     return parsed.success ? parsed.output : null
   }
 
-  function read(name: string): T | null {
-    const stored = readSaved(name)
-    const change = unsaved.get(name)
-    return change === undefined ? stored : merged(stored, change)
-  }
-
   function write(name: string, change: T): boolean {
-    const isSaved = setItem(area, prefix + name, merged(read(name), change))
-    if (isSaved) unsaved.delete(name)
-    else unsaved.set(name, merged(unsaved.get(name), change))
-    return isSaved
-  }
-
-  function remove(name: string): void {
-    unsaved.delete(name)
-    removeItem(area, prefix + name)
+    const stored = read(name)
+    return setItem(area, prefix + name, stored === null ? change : merge(stored, change))
   }
 
   /** The keys of another site go on with its path and a slash. */
@@ -68,9 +49,8 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
 
   return {
     read,
-    readSaved,
     write,
-    remove,
+    remove: (name) => removeItem(area, prefix + name),
     names: () =>
       listKeys(area)
         .filter(isOwn)
@@ -80,4 +60,9 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
         if (fullKey === null || isOwn(fullKey)) listener()
       }),
   }
+}
+
+/** What stands before a value's name in its key. */
+export function prefixOf<T>({ prefix, isPerSite }: StorageKey<T>, site = ''): string {
+  return `${prefix}/${isPerSite ? site : ''}`
 }

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 
 import { stubStorage } from './testing/fake-storage'
 import { saveWork, unsavedWork, withdrawWork, type Work } from './work-writer'
@@ -11,7 +11,6 @@ beforeEach(() => {
   isFull = false
   disk = []
 })
-afterEach(() => unsavedWork.getState().forEach(({ id }) => withdrawWork(id)))
 
 function work(id: string, what: string, write?: Work['write']): Work {
   function writeNow(): void {

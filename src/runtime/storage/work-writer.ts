@@ -20,6 +20,9 @@ export const unsavedWork = createStore<readonly Work[]>(() => [])
 /** For each id, the asynchronous write whose result is awaited. An earlier one no longer counts. */
 const pendingWrites = new Map<string, Promise<void>>()
 
+/** How many calls of `write` are running. One may save other work, whose success must not start the first one again. */
+let runningWrites = 0
+
 /**
  * Starts the write at once, and resolves to whether it has succeeded. A caller may ignore that, because failed work is
  * listed in `unsavedWork`. It is tried again after the next successful write, and when the page is hidden or left.
@@ -39,6 +42,15 @@ export function withdrawWork(id: string): void {
   if (isUnsaved(id)) setUnsaved(unsavedWork.getState().filter((each) => each.id !== id))
 }
 
+/**
+ * Calls `saveMissing` whenever the site's data may have been cleared, and a last time when the page is left, because
+ * not every way of clearing sends an event. It is for editors, which go on showing a text that the storage has lost.
+ */
+export function watchForClearing(saveMissing: () => void): void {
+  for (const type of ['storage', 'visibilitychange', 'pagehide'])
+    addEventListener(type, saveMissing)
+}
+
 function isUnsaved(id: string): boolean {
   return unsavedWork.getState().some((each) => each.id === id)
 }
@@ -46,10 +58,13 @@ function isUnsaved(id: string): boolean {
 /** A synchronous write is settled before this returns, because a page that is being left can't wait. */
 function attempt(work: Work): boolean | Promise<boolean> {
   let written: void | Promise<void>
+  runningWrites++
   try {
     written = work.write()
   } catch {
     return settle(work, false)
+  } finally {
+    runningWrites--
   }
   if (!(written instanceof Promise)) return settle(work, true)
   pendingWrites.set(work.id, written)
@@ -74,6 +89,7 @@ function settle(work: Work, isSaved: boolean): boolean {
 }
 
 function retryUnsaved(): void {
+  if (runningWrites > 0) return
   for (const { id } of unsavedWork.getState()) {
     // One write may save or replace other work of the list.
     const work = unsavedWork.getState().find((each) => each.id === id)

@@ -11,6 +11,7 @@ import { Header } from '../controls/header/Header'
 import { useSectionTitle } from '../parts/use-page-title'
 import { useTheme } from '../parts/use-theme'
 import { Announcer } from './Announcer'
+import { NotSaved } from './NotSaved'
 import { Overlays } from './Overlays'
 import { viewOf } from './pages'
 import { OpenRun } from './sharing/OpenRun'
@@ -47,6 +48,7 @@ export function App() {
             />
           </Region>
         )}
+        <NotSaved />
         {(!isPresenting || view.key === 'panels') && view.hidesNotices !== true && (
           <Region name="The notices" area="notices" isSmall>
             <Notices />

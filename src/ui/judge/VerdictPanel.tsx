@@ -12,7 +12,7 @@ import { rules } from '../../judge/traces/rule-table'
 import type { Citation, Finding, Verdict } from '../../judge/traces/verdict'
 import { reasonOf } from '../../core/lib/reason-of'
 import { storageKeys } from '../../runtime/storage/keys'
-import { openStored } from '../../runtime/storage/stored'
+import { openStoredWork } from '../../runtime/storage/stored-work'
 import { Icon } from '../parts/Icon'
 import { LineButton } from './LinePanel'
 import styles from './Trace.module.css'
@@ -176,7 +176,10 @@ function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding 
 }
 
 /** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
-const storedMapping = openStored(storageKeys.traceMapping)
+const storedMapping = openStoredWork(storageKeys.traceMapping, {
+  what: () => 'your mapping',
+  file: (text) => new File([text], 'mapping.json'),
+})
 
 function MappingForm({
   draft,

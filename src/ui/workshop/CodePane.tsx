@@ -70,11 +70,6 @@ export function CodePane(props: CodePaneProps) {
             cursor?.failure.codeLines.map((line) => <CodeLine key={line} line={line} />)}
         </span>
         {isSaved === true && <span>Saved</span>}
-        {isSaved === false && (
-          <b role="alert" className={styles.problem}>
-            Not saved: the browser’s storage is full or blocked. Use File, Download.
-          </b>
-        )}
       </p>
       {props.children}
     </section>

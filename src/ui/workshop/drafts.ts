@@ -3,10 +3,13 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { storageKeys } from '../../runtime/storage/keys'
 import type { workshopDraft } from '../../runtime/storage/schemas'
-import { openStored } from '../../runtime/storage/stored'
+import { openStored, prefixOf } from '../../runtime/storage/stored'
+import { saveWork, watchForClearing, type Work } from '../../runtime/storage/work-writer'
 import { digestText } from '../../core/lib/digest'
 
-export type CodeDraft = Readonly<v.InferOutput<typeof workshopDraft>> & {
+type StoredDraft = Readonly<v.InferOutput<typeof workshopDraft>>
+
+export type CodeDraft = StoredDraft & {
   /** False if the browser's storage is blocked or full. */
   readonly isSaved: boolean
 }
@@ -31,30 +34,31 @@ export function draftKey(task: string, id: string | null): string {
   return id === null ? task : `${task}.${id}`
 }
 
+const storage = openStored(storageKeys.workshopDrafts)
+
 export function openDrafts(): Drafts {
-  const storage = openStored(storageKeys.workshopDrafts)
   const store = createStore<Readonly<Record<string, CodeDraft>>>(() => ({}))
   /** For each key, the text that this tab last saved or loaded. */
   const seenTexts = new Map<string, string>()
   /** For each key, the replaced texts that are not yet saved as earlier versions. */
   const replacedTexts = new Map<string, readonly string[]>()
 
-  function load(key: string): CodeDraft | undefined {
-    const found = storage.readSaved(key)
-    return found === null ? undefined : { ...found, isSaved: true }
+  function save({ task, id, origin, text }: DraftContent): void {
+    void saveWork(workOf({ task, id, origin, text, savedAt: Date.now() }, write))
   }
 
-  function save({ task, id, origin, text }: DraftContent): void {
+  function write(draft: StoredDraft): boolean {
+    const { task, id, text } = draft
     const key = draftKey(task, id)
     const stored = load(key)
     if (stored !== undefined && stored.text !== seenTexts.get(key)) markReplaced(key, stored.text)
     const replaced = replacedTexts.get(key) ?? []
     const refused = replaced.filter((each) => each !== text && !saveEarlier(task, each))
     replacedTexts.set(key, refused)
-    const draft = { task, id, origin, text, savedAt: Date.now() }
     const isSaved = refused.length === 0 && storage.write(key, draft)
     if (isSaved) seenTexts.set(key, text)
     store.setState({ [key]: { ...draft, isSaved } })
+    return isSaved
   }
 
   function markReplaced(key: string, text: string): void {
@@ -96,5 +100,36 @@ export function openDrafts(): Drafts {
 
   refresh()
   storage.subscribe(refresh)
+  watchForClearing(() => {
+    for (const draft of missingDrafts(store.getState(), storage.names()))
+      void saveWork(workOf(draft, write))
+  })
   return { store, save, add, replaceOwn }
+}
+
+function load(key: string): CodeDraft | undefined {
+  const found = storage.read(key)
+  return found === null ? undefined : { ...found, isSaved: true }
+}
+
+function workOf(draft: StoredDraft, write: (draft: StoredDraft) => boolean): Work {
+  const { task, id, origin, text } = draft
+  return {
+    id: prefixOf(storageKeys.workshopDrafts) + draftKey(task, id),
+    what: `${origin === 'earlier' ? 'an earlier version of your' : 'your'} code for “${task}”`,
+    write() {
+      if (!write(draft)) throw new Error('The storage has refused the code.')
+    },
+    file: () => new File([text], `${task}.js`),
+  }
+}
+
+/** The drafts that were saved, but whose keys the storage no longer has. */
+function missingDrafts(
+  drafts: Readonly<Record<string, CodeDraft>>,
+  keys: readonly string[],
+): readonly StoredDraft[] {
+  return Object.entries(drafts).flatMap(([key, { isSaved, ...draft }]) =>
+    isSaved && !keys.includes(key) ? [draft] : [],
+  )
 }

@@ -384,13 +384,11 @@ it('an exception is said once, and without a rule of Raft', async () => {
   expect(shown).not.toContain('Why this is wrong')
 })
 
-it('code that could not be saved says so', async () => {
+it('code that could not be saved is not called saved', async () => {
   const draft = { task: 'what-if', id: null, origin: 'own', text: '// mine', savedAt: 0 } as const
   drafts.store.setState({ 'what-if': { ...draft, isSaved: false } })
   await openTask('what-if')
-  expect(textsOf('#code-state > :not(:first-child)')).toEqual([
-    'Not saved: the browser’s storage is full or blocked. Use File, Download.',
-  ])
+  expect(textsOf('#code-state > :not(:first-child)')).toEqual([])
 })
 
 describe('code of other people', () => {

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 
 import { pack } from '../../runtime/adapters/compress'
 import { stubStorage, type FakeStorage } from '../../runtime/storage/testing/fake-storage'
+import { unsavedWork } from '../../runtime/storage/work-writer'
 import { packCode, readCodeFile, tooLong, unpackCode } from './code-transfer'
 import { openDrafts, type Drafts } from './drafts'
 import { followLine } from './code-marks'
@@ -95,6 +96,29 @@ describe('drafts', () => {
     storage.deliverEvents()
     a.save(own('a, continued'))
     expect(contents(openDrafts())).toEqual(['earlier: b', 'own: a, continued'])
+  })
+
+  it('refused code and its earlier version are offered as files, and saved once there is room', async () => {
+    const storage = stubStorage()
+    const drafts = openDrafts()
+    storage.condition = 'full'
+    drafts.save(own('mine'))
+    drafts.replaceOwn('vote', 'ours')
+    const texts = unsavedWork.getState().map(async ({ file }) => (await file()).text())
+    expect(await Promise.all(texts)).toEqual(['ours', 'mine'])
+    storage.condition = 'working'
+    dispatchEvent(new Event('visibilitychange'))
+    expect(unsavedWork.getState()).toEqual([])
+    expect(drafts.store.getState()['vote']?.isSaved).toBe(true)
+    expect(contents(openDrafts())).toEqual(['earlier: mine', 'own: ours'])
+  })
+
+  it('code is saved again if the site’s data is cleared while the page is open', () => {
+    const storage = stubStorage()
+    openDrafts().save(own('mine'))
+    storage.local.clear()
+    dispatchEvent(new Event('pagehide'))
+    expect(contents(openDrafts())).toEqual(['own: mine'])
   })
 
   it('a refused edit makes no earlier version of the tab’s own code', () => {

@@ -1,5 +1,7 @@
 import { onTestFinished, vi } from 'vitest'
 
+import { unsavedWork } from '../work-writer'
+
 /** The browser's storage, as a test controls it. */
 export interface FakeStorage {
   /** The texts in local storage, by their keys. */
@@ -38,7 +40,10 @@ export function stubStorage(values: Readonly<Record<string, unknown>> = {}): Fak
   vi.stubGlobal('addEventListener', target.addEventListener.bind(target))
   vi.stubGlobal('removeEventListener', target.removeEventListener.bind(target))
   vi.stubGlobal('dispatchEvent', target.dispatchEvent.bind(target))
-  onTestFinished(() => void vi.unstubAllGlobals())
+  onTestFinished(() => {
+    unsavedWork.setState([], true)
+    vi.unstubAllGlobals()
+  })
   return fake
 }
 

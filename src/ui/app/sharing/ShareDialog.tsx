@@ -6,7 +6,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { storyOf } from '../../../playground/story/story'
 import { formatRoute } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
-import { openStored } from '../../../runtime/storage/stored'
+import { openStoredWork } from '../../../runtime/storage/stored-work'
 import { CopyLink } from '../../parts/CopyLink'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
@@ -103,7 +103,10 @@ function MakeLesson({ words }: { readonly words: TypedWords }) {
   )
 }
 
-const drafts = openStored(storageKeys.linkWords)
+const drafts = openStoredWork(storageKeys.linkWords, {
+  what: () => 'the title and note of your link',
+  file: ({ title, note }) => new File([`${title}\n${note}\n`], 'title-and-note.txt'),
+})
 
 /** The title and note for the reader. They begin as those of the open link, and outlast the dialog and a reload. */
 function useLinkWords(): readonly [TypedWords, (words: TypedWords) => void] {

@@ -1,17 +1,22 @@
 import {
   answerIds,
   answerTo,
+  examQuestions,
   type ExamQuestion,
   type ExamSeed,
   type Responses,
 } from '../../../course/lesson/exam'
-import type { Answer } from '../../../course/lesson/lesson'
+import { answerWords, type Answer } from '../../../course/lesson/lesson'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
+import { openStoredWork } from '../../../runtime/storage/stored-work'
 
 /** The answers to one test. They survive a reload, and all tabs share them. */
 export function openResponses(seed: ExamSeed) {
-  const ids = openStored(storageKeys.examAnswers)
+  const ids = openStoredWork(storageKeys.examAnswers, {
+    what: () => `your answers to test ${seed}`,
+    file: () => answerSheet(seed, read()),
+  })
   const words = openStored(storageKeys.examWords)
   const name = String(seed)
   const read = (): Responses => ({ ...words.read(name), ...ids.read(name) })
@@ -34,6 +39,17 @@ export function openResponses(seed: ExamSeed) {
       return () => subscriptions.forEach((unsubscribe) => unsubscribe())
     },
   }
+}
+
+/** The questions and the given answers in words, for a person to read. */
+function answerSheet(seed: ExamSeed, responses: Responses): File {
+  const paragraphs = examQuestions(seed).map((asked, i) => {
+    const answer = answerTo(asked, responses)
+    const verdict = answer?.isRight === true ? 'right' : 'wrong'
+    const given = answer === null ? 'No answer' : `${answerWords(answer)} (${verdict})`
+    return `\n${i + 1}. ${asked.question.text}\n${given}\n`
+  })
+  return new File([`Raft, test ${seed}\n`, ...paragraphs], `test-${seed}.txt`)
 }
 
 /** The seed of the test that was answered last, or else a new one. */

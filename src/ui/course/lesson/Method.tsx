@@ -1,7 +1,7 @@
 import { solutionOf } from '../../../course/lesson/answers'
 import { answerWords, type Lesson } from '../../../course/lesson/lesson'
 import { storageKeys } from '../../../runtime/storage/keys'
-import { openStored } from '../../../runtime/storage/stored'
+import { openStoredWork } from '../../../runtime/storage/stored-work'
 import styles from './Lesson.module.css'
 
 /** The three questions about a rule that changes. In a lesson, three steps in a row ask them, and their names end in `id`. */
@@ -42,7 +42,13 @@ export function MethodRows({ lesson: { steps }, index, isAsking }: MethodRowsPro
   )
 }
 
-const storedNotes = openStored(storageKeys.methodNotes)
+const storedNotes = openStoredWork(storageKeys.methodNotes, {
+  what: (name) => `your notes on “${name}”`,
+  file(notes, name) {
+    const lines = rows.map(({ id, label }) => `${label}: ${notes[id] ?? ''}\n`)
+    return new File(lines, `${name}-notes.txt`)
+  },
+})
 
 /** The same rows for the learner's own words, before a prediction. They are kept under `name`, and never checked. */
 export function MethodNotes({ name }: { readonly name: string | null }) {

@@ -6,6 +6,7 @@ import { saveInEntry, savedInEntry } from '../../../playground/store/address'
 import { isLinked, type Page } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
+import { jsonFile, openStoredWork } from '../../../runtime/storage/stored-work'
 import { requestsOfRun } from '../../../runtime/scenario/from-run/requests-in'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import { progressIn, type Progress } from '../../../course/lesson/puzzle'
@@ -187,6 +188,19 @@ export interface KeptMoves {
   readonly solution: () => readonly Request[] | null
 }
 
+const attempts = openStoredWork(storageKeys.puzzleMoves, {
+  what: (name) => `your moves in “${name}”`,
+  file: (moves, name) => jsonFile(moves, `${name}-moves`),
+})
+
+/** The attempts without the moves that the storage has refused. */
+const storedAttempts = openStored(storageKeys.puzzleMoves)
+
+const solutions = openStoredWork(storageKeys.puzzleSolution, {
+  what: (name) => `your solution of “${name}”`,
+  file: (moves, name) => jsonFile(moves, `${name}-solution`),
+})
+
 /**
  * A puzzle of the course has one attempt, which is stored. Every tab and history entry shows that one, so a move
  * never continues an outdated copy. The moves of a history entry count only if the storage lacks or has refused them.
@@ -202,7 +216,6 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
   // The moves must be there before the player repeats them.
   useLayoutEffect(() => {
     if (name === null) return
-    const attempts = openStored(storageKeys.puzzleMoves)
     const load = (): boolean => {
       const moves = attempts.read(name)
       const own = position.getState().moves
@@ -218,15 +231,13 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
   }, [name, player, position])
 
   return useMemo(() => {
-    const solutions = openStored(storageKeys.puzzleSolution)
     return {
       name,
       setAttempt(moves) {
         position.setState({ moves })
         if (name === null) return
-        const attempts = openStored(storageKeys.puzzleMoves)
         const isSaved = attempts.write(name, moves)
-        const outdatedMoves = isSaved ? '' : JSON.stringify(attempts.readSaved(name))
+        const outdatedMoves = isSaved ? '' : JSON.stringify(storedAttempts.read(name))
         if (outdatedMoves !== savedInEntry().outdatedMoves) saveInEntry({ outdatedMoves })
       },
       setSolution(moves) {

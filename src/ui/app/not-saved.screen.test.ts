@@ -1,0 +1,69 @@
+import { expect, it, onTestFinished, vi, type MockInstance } from 'vitest'
+
+import { examQuestions } from '../../course/lesson/exam'
+import { answerWords } from '../../course/lesson/lesson'
+import { navigate } from '../../playground/store/navigate'
+import { workshopPage } from '../../route'
+import { drafts } from '../workshop/tasks'
+import { savedBy } from './testing/browser-outputs'
+import { drawn } from './testing/clock'
+import { sees, type OpenedApp } from './testing/open-app'
+import { one, seesTexts } from './testing/read-page'
+import { openSlides, questionForm, says } from './testing/slides'
+
+const notice = '[aria-label="Not saved"] [role=alert]'
+const reason = 'The browser’s storage is full or blocked.'
+const [asked = expect.fail()] = examQuestions(5)
+const choice = answerWords(asked.question.answers[0] ?? expect.fail())
+
+function fillStorage(): MockInstance {
+  const full = vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new DOMException('Full', 'QuotaExceededError')
+  })
+  onTestFinished(() => full.mockRestore())
+  return full
+}
+
+async function answerInTest(): Promise<OpenedApp> {
+  const app = await openSlides('#/learn/test-5/1')
+  await says(asked.lesson.steps[0]?.say.text ?? '')
+  await app.press(choice, questionForm())
+  return app
+}
+
+function saveCode(task: string, text: string): void {
+  drafts.save({ task, id: null, origin: 'own', text })
+}
+
+it('says on every page what is not saved, and offers each as a file, until there is room', async () => {
+  const full = fillStorage()
+  const app = await answerInTest()
+  await seesTexts(notice, [`Not saved: your answers to test 5. ${reason}`])
+  const sheet = await savedBy(() => app.press('Download'))
+  expect(await sheet.text()).toContain(`1. ${asked.question.text}\n${choice} (`)
+
+  navigate(app.viewStore, workshopPage('election', null))
+  saveCode('election', '// mine')
+  await seesTexts(notice, [`Not saved: your code for “election”, and 1 more. ${reason}`])
+  await app.press('Download', await one('[aria-label="Not saved"]'))
+  const code = await savedBy(() => app.press('your code for “election”'))
+  expect([code.name, await code.text()]).toEqual(['election.js', '// mine'])
+
+  navigate(app.viewStore, { page: 'exam', seed: 5, step: null })
+  await sees('11 questions are still open.')
+  full.mockRestore()
+  dispatchEvent(new Event('visibilitychange'))
+  await seesTexts(notice, [])
+})
+
+it('stays dismissed until other work is not saved', async () => {
+  fillStorage()
+  const app = await openSlides('#/learn/workshop/election')
+  saveCode('election', '// first')
+  await app.press('Dismiss: Not saved')
+  saveCode('election', '// second')
+  await drawn()
+  await seesTexts(notice, [])
+  saveCode('what-if', '// third')
+  await seesTexts(notice, [`Not saved: your code for “what-if”, and 1 more. ${reason}`])
+})
