@@ -48,19 +48,34 @@ export function Dial({ label, value, min = 0, max, step = 1, unit, onCommit }: D
   )
 }
 
-/** The props of a number field that commits on Enter, or when it loses the focus. */
+interface TypedNumber {
+  readonly text: string
+  /** The field's value at the time when the text was committed. Null until then. */
+  readonly committedAt: number | null
+}
+
+/**
+ * The props of a number field that commits on Enter, or when it loses the focus. After Enter the text stays until the
+ * value changes, so that a refused number can be corrected. Without the focus, the field shows the value in force.
+ */
 export function useNumberField(value: number, onCommit: (value: number) => void) {
-  const [draft, setDraft] = useState<string | null>(null)
-  const commit = () => {
-    if (draft === null) return
-    setDraft(null)
-    const chosen = Number(draft)
-    if (draft.trim() !== '' && Number.isFinite(chosen) && chosen !== value) onCommit(chosen)
+  const [typed, setTyped] = useState<TypedNumber | null>(null)
+  if (typed !== null && typed.committedAt !== null && typed.committedAt !== value) setTyped(null)
+  function commit(): void {
+    if (typed === null || typed.committedAt !== null) return
+    const chosen = Number(typed.text)
+    const isNew = typed.text.trim() !== '' && Number.isFinite(chosen) && chosen !== value
+    setTyped(isNew ? { ...typed, committedAt: value } : null)
+    if (isNew) onCommit(chosen)
   }
   return {
-    value: draft ?? String(value),
-    onChange: ({ target }: ChangeEvent<HTMLInputElement>) => setDraft(target.value),
+    value: typed?.text ?? String(value),
+    onChange: ({ target }: ChangeEvent<HTMLInputElement>) =>
+      setTyped({ text: target.value, committedAt: null }),
     onKeyDown: (event: KeyboardEvent) => keyOf(event) === 'Enter' && commit(),
-    onBlur: commit,
+    onBlur: () => {
+      commit()
+      setTyped(null)
+    },
   }
 }

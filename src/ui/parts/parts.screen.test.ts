@@ -91,6 +91,19 @@ it('a dial commits a new number on Enter, on blur and when its slider is release
   await waitFor(() => expect(field).toHaveProperty('value', '5'))
 })
 
+it('a dial keeps a number that was not taken, until its field is left', async () => {
+  const onCommit = vi.fn<(value: number) => void>()
+  const only = createElement(Dial, { label: 'Delay', value: 5, max: 90, unit: 'ms', onCommit })
+  const { user } = await openApp('#/sandbox', { only })
+  const field = await one('[type=number]')
+  await user.clear(field)
+  await user.keyboard('700{Enter}{Backspace}{Enter}')
+  expect(field).toHaveProperty('value', '70')
+  await user.keyboard('{Tab}')
+  await waitFor(() => expect(field).toHaveProperty('value', '5'))
+  expect(onCommit.mock.calls).toEqual([[700], [70]])
+})
+
 it('tabs are one tab stop, and the arrow keys go round them', async () => {
   const onChoose = vi.fn<(id: string) => void>()
   const tabs = ['a', 'b', 'c'].map((id) => ({ id, words: id }))

@@ -96,6 +96,12 @@ function useCommandLine() {
     remember(text)
     setLine('')
     setRefusal(null)
+    function refuse(reason: string): void {
+      setRefusal({ own, text: reason })
+      // The line comes back to be corrected, unless the user has begun another one, or another cluster.
+      if (firstBranchId(debugStore.getState()) === own)
+        setLine((typed) => (typed === '' ? line : typed))
+    }
     try {
       const request = { ...operation, server: server ?? target, mode, as: null }
       const [result] = await Promise.all([
@@ -103,9 +109,9 @@ function useCommandLine() {
         followNewBranch(stores, [request]),
       ])
       // A client that is full refuses at once, and the run has no trace of the command.
-      if (result.type === 'overloaded') setRefusal({ own, text: describeResult(operation, result) })
+      if (result.type === 'overloaded') refuse(describeResult(operation, result))
     } catch (error) {
-      setRefusal({ own, text: problemText(error) })
+      refuse(problemText(error))
     }
   }
 

@@ -60,6 +60,7 @@ describe('the command line', () => {
     await becomes(() => attributesOf('input', 'aria-invalid'), ['false'])
     await user.keyboard('get x @S9{Enter}')
     await seesTexts('#command-result', ['There is no server S9: this cluster has S1 to S3.'])
+    expect(field.value).toBe('get x @S9')
   })
 
   it('brings back earlier lines by the arrow keys, each once', async () => {

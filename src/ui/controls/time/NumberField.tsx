@@ -16,14 +16,14 @@ interface NumberFieldProps {
 export function NumberField({ label, value, onSubmit, children }: NumberFieldProps) {
   const [written, setWritten] = useState<string | null>(null)
   const text = written ?? grouped(value)
+  const wanted = Number((written ?? '').replaceAll(/[\s,]/g, ''))
   return (
     <form
       className={styles.event}
       onSubmit={(submitted) => {
         submitted.preventDefault()
-        const wanted = Number((written ?? '').replaceAll(/[\s,]/g, ''))
-        setWritten(null)
         if (written === null || !Number.isFinite(wanted)) return
+        setWritten(null)
         onSubmit(wanted)
       }}
     >
@@ -31,6 +31,7 @@ export function NumberField({ label, value, onSubmit, children }: NumberFieldPro
         id="go-to-event"
         className={styles.number}
         aria-label={label}
+        aria-invalid={!Number.isFinite(wanted)}
         title={`${label} (${timeActions.goToEvent.key.shown})`}
         inputMode="numeric"
         autoComplete="off"

@@ -379,13 +379,15 @@ describe('the details of the time bar', () => {
     await becomes(moment, null)
   })
 
-  it('forgets a typed number on Escape, and goes nowhere for a word', async () => {
+  it('forgets a typed number on Escape, but keeps a word, which leads nowhere', async () => {
     const field = () => all('#go-to-event').map((input) => (input as HTMLInputElement).value)
     all('#go-to-event')[0]?.focus()
     await stores.user.keyboard('7{Escape}')
     await becomes(field, [String(length())])
+    all('#go-to-event')[0]?.focus()
     await stores.user.keyboard('x{Enter}')
     await stores.cluster.settled()
+    expect(field()[0]).toContain('x')
     expect(moment()).toBeNull()
   })
 
