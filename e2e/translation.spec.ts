@@ -61,7 +61,11 @@ test('a translated visit says what an English one says, on every page', async ({
     await visits.both(({ view }) => view.server('S2').click(), 'Time out')
     await visits.both(({ learn }) => learn.act('Time out S2').click(), '1 of 3 votes')
     await visits.open(`${course}#/learn/test-1/2`, 'Look at each server’s term and vote.')
-    await visits.both(({ learn }) => learn.answer('Check').click(), 'should be marked')
+    await visits.both(({ learn }) => learn.answer('Check').click(), 'Nothing is marked yet.')
+    await visits.both(async ({ learn }) => {
+      await learn.answer('S1').click()
+      await learn.answer('Check').click()
+    }, 'be marked')
     await visits.open(`${course}#/learn/figure-2`, 'all of Raft on one page')
     await visits.expectUntranslated('commitIndex', 'AppendEntries')
   })

@@ -23,6 +23,8 @@ interface ExamOverviewProps {
   readonly given: readonly (Answer | null)[]
   readonly goTo: (number: number) => void
   readonly onClear: () => void
+  /** Null if no answers were deleted since the test was opened. */
+  readonly onUndoClear: (() => void) | null
 }
 
 /** What the test is, and once it is begun, the score and what to repeat. */
@@ -112,8 +114,10 @@ function Results({ seed, questions, given }: ExamOverviewProps) {
   )
 }
 
-function ForTeachers({ seed, questions, given, onClear }: ExamOverviewProps) {
+function ForTeachers({ seed, questions, given, onClear, onUndoClear }: ExamOverviewProps) {
   const { run } = useRequest('notice')
+  const isBegun = given.some((answer) => answer !== null)
+  const canUndo = !isBegun && onUndoClear !== null
   const link = location.origin + location.pathname + formatRoute({ page: 'exam', seed, step: null })
   return (
     <section className={styles.teachers}>
@@ -130,11 +134,13 @@ function ForTeachers({ seed, questions, given, onClear }: ExamOverviewProps) {
         >
           Print
         </button>
-        {given.some((answer) => answer !== null) && (
-          <button type="button" className="btn" onClick={onClear}>
-            Delete these answers
+        {/* One button for both, so that it keeps the focus. */}
+        {(isBegun || canUndo) && (
+          <button type="button" className="btn" onClick={canUndo ? onUndoClear : onClear}>
+            {canUndo ? 'Undo' : 'Delete these answers'}
           </button>
         )}
+        <span role="status">{canUndo && 'Your answers are deleted.'}</span>
       </div>
     </section>
   )

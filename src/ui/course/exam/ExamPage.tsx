@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 
 import { answerTo, examQuestions, type ExamSeed } from '../../../course/lesson/exam'
+import type { Answer } from '../../../course/lesson/lesson'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { ending, type ExamRoute } from '../../../route'
@@ -31,6 +32,18 @@ function Exam({ seed, step }: { readonly seed: ExamSeed; readonly step: ExamRout
     setResponses(stored.read())
   }
   const given = questions.map((each) => answerTo(each, responses))
+  const [deleted, setDeleted] = useState<readonly (Answer | null)[] | null>(null)
+  function clear(): void {
+    setDeleted(given)
+    stored.clear()
+  }
+  function undoClear(): void {
+    for (const [i, each] of questions.entries()) {
+      const answer = deleted?.[i] ?? null
+      if (answer !== null) stored.respond(each, answer)
+    }
+    setDeleted(null)
+  }
   useProgressMarks(given.includes(null) ? [] : ['test'])
   const asked = typeof step === 'number' ? questions[step - 1] : undefined
   const isUnknown = asked === undefined && step !== null && step !== ending
@@ -49,7 +62,8 @@ function Exam({ seed, step }: { readonly seed: ExamSeed; readonly step: ExamRout
     return (
       <ExamOverview
         {...{ seed, questions, given, goTo }}
-        onClear={() => save(() => stored.clear())}
+        onClear={() => save(clear)}
+        onUndoClear={deleted === null ? null : () => save(undoClear)}
       />
     )
   return (

@@ -109,7 +109,7 @@ describe('the final test', () => {
     expect(controls('Next: write your own Raft')[0]?.getAttribute('href')).toBe('#/learn/workshop')
   })
 
-  it('opens the test that was answered last, whose answers can be deleted', async () => {
+  it('opens the test that was answered last, whose answers can be deleted and brought back', async () => {
     answerEarlier('++++++++++++')
     const app = await openSlides('#/learn/test')
     await sees('Test 5')
@@ -119,6 +119,10 @@ describe('the final test', () => {
     expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#/learn/test-5`)
     await app.press('Delete these answers')
     await sees('The final test')
+    expect(openResponses(seed).read()).toEqual({})
+    await app.press('Undo')
+    await sees('12 of 12 right')
+    expect(Object.keys(openResponses(seed).read())).toHaveLength(12)
     await app.press('Another test')
     await arrivesAt(/^#\/learn\/test-b[1-9]\d{0,4}$/u)
   })
@@ -228,9 +232,20 @@ describe('the final test', () => {
   })
 })
 
+it('keeps the only try if nothing is marked', async () => {
+  const app = await openSlides('#/learn/test-b7719/4')
+  await says(/^No server leads/u)
+  await app.press('Check', questionForm())
+  await sees('Nothing is marked yet.', find('[role=status]', questionForm()))
+  expect(openResponses('b7719').read()).toEqual({})
+  await app.press('S1', questionForm())
+  await waitFor(() => expect(textOf(find('[role=status]', questionForm()))).toBe(''))
+})
+
 it('gives one reason for candidates with equal logs', async () => {
   const app = await openSlides('#/learn/test-b7719/4')
   await says(/^No server leads/u)
+  await app.press('S1', questionForm())
   await app.press('Check', questionForm())
   await sees('S2, S3 and S5 should each be marked')
 })

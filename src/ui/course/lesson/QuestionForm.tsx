@@ -33,6 +33,7 @@ export function QuestionForm(props: QuestionFormProps) {
   const { question, chosen, state, still, onAnswer } = props
   const { text, answers, isBuilt, isOrdered = false } = question
   const [marked, setMarked] = useState<readonly Answer[]>([])
+  const [hasHint, setHasHint] = useState(false)
   const isOpen = state === 'open'
   useEffect(() => {
     // A frame stays silent while the reader is elsewhere in its article.
@@ -43,7 +44,13 @@ export function QuestionForm(props: QuestionFormProps) {
   function choose(answer: Answer): void {
     if (!isOpen) return
     if (!isBuilt) return onAnswer(answer)
+    setHasHint(false)
     setMarked((old) => toggled(question, old, answer))
+  }
+  function check(): void {
+    // An author may ask a question to which none of the answers applies.
+    if (marked.length === 0 && solutionOf(question).length > 0) setHasHint(true)
+    else onAnswer(builtAnswer(question, marked))
   }
   usePictureAnswers(isOpen ? question : null, still, choose)
   useMarks(isOpen ? marked : null, still)
@@ -79,15 +86,9 @@ export function QuestionForm(props: QuestionFormProps) {
             onClick={() => setMarked(marked.slice(0, -1))}
           />
         )}
-        {isBuilt && (
-          <FormButton
-            label="Check"
-            isEnabled={isOpen}
-            onClick={() => onAnswer(builtAnswer(question, marked))}
-          />
-        )}
+        {isBuilt && <FormButton label="Check" isEnabled={isOpen} onClick={check} />}
       </div>
-      <Feedback {...props} />
+      <Feedback {...props} hasHint={hasHint && isOpen} />
     </fieldset>
   )
 }
@@ -140,21 +141,27 @@ function judge(
   return followsMistake || pressed[at] !== answer ? undefined : answer.place === at + 1
 }
 
+interface FeedbackProps extends QuestionFormProps {
+  /** Whether Check was pressed with nothing marked. */
+  readonly hasHint: boolean
+}
+
 /** The verdict and the reasons. A slide gives them a fixed height, so that its picture keeps its size. */
-function Feedback({ question, chosen, isRevealed = false, state }: QuestionFormProps) {
+function Feedback({ question, chosen, isRevealed = false, state, hasHint }: FeedbackProps) {
   const { answers, isBuilt, isOrdered = false } = question
   const given = chosen === null ? [] : partsOf(question, chosen)
   const explained = isBuilt ? mistakesIn(question, given) : given
   const verdict = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
     // A frame must not scroll the page around it, unless the reader is at work in it.
-    if (chosen !== null && document.hasFocus())
+    if ((chosen !== null || hasHint) && document.hasFocus())
       verdict.current?.scrollIntoView({ block: 'nearest' })
-  }, [chosen])
+  }, [chosen, hasHint])
   return (
     <div data-feedback={isOrdered ? 'short' : 'long'}>
       <p ref={verdict} className={styles.why} role="status">
-        {chosen !== null && (
+        {hasHint && 'Nothing is marked yet. Choose at least one answer, then press Check.'}
+        {chosen !== null && !hasHint && (
           <>
             {isRevealed ? (
               <b>The answer is marked.</b>
