@@ -20,11 +20,13 @@ export interface ScenarioText extends Draft {
   readonly otherDrafts: readonly Draft[]
 }
 
+/** It has a `say` line, so that it is also a lesson for the lesson editor. */
 const empty = `cluster S1 S2 S3
 ready
 timeout S1
 settle
 expect leader=S1
+say "S1 has won the election."
 `
 export const blank = { name: 'scenario', text: empty, isTyped: false }
 

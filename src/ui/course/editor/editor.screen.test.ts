@@ -38,6 +38,12 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/learn/one-server/log')
   })
 
+  it('begins with a text that is a lesson', async () => {
+    await openSlides('#/edit')
+    await says(/^S1 has won/u)
+    expect([state(), canPlay()]).toEqual(['The preview shows the step that you type in.', true])
+  })
+
   it('lists the mistakes of all steps, and goes on previewing', async () => {
     await openSlides('#/edit/one-server/log')
     await says(/^Client A writes x=2\./u)
