@@ -47,13 +47,14 @@ export class Disks {
               const request = indexedDB.open(database)
               request.onerror = () => reject(request.error ?? new Error('It does not open.'))
               request.onsuccess = () => {
-                const found: IDBRequest<{ readonly name: string }[]> = request.result
-                  .transaction('branches')
-                  .objectStore('branches')
-                  .getAll()
-                found.onsuccess = () => {
+                const transaction = request.result.transaction(['branches', 'names'])
+                const ids = transaction.objectStore('branches').getAllKeys()
+                const names: IDBRequest<{ readonly id: string; readonly name: string }[]> =
+                  transaction.objectStore('names').getAll()
+                transaction.oncomplete = () => {
                   request.result.close()
-                  resolve(found.result.map(({ name }) => name))
+                  const stored = names.result.filter(({ id }) => ids.result.includes(id))
+                  resolve(stored.map(({ name }) => name))
                 }
               }
             }),

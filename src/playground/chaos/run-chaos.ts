@@ -11,7 +11,6 @@ import type { HistoryOperation } from '../../judge/linearizability/history'
 import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
 import { afterMs } from '../../runtime/cluster/task-queue'
 import { runningServers } from '../../runtime/sim/target'
-import { freeName } from '../debug/branches/free-names'
 import type { Debugger } from '../debug/debugger'
 import { historyOfRun } from '../sharing/run-history'
 import { drawFault, repairsOf } from './faults'
@@ -142,9 +141,9 @@ function firstWorld({ seed, servers: count, options, rules }: ChaosSettings): Wo
 async function start(run: Run, image: World): Promise<void> {
   const { cluster, settings, load } = run
   await cluster.load(image)
-  const { live, own, branches } = cluster.state()
+  const { live, own } = cluster.state()
   if (live === own) throw new RequestError(left)
-  const name = freeName({ branches: () => branches }, `chaos ${settings.seed}`)
+  const name = cluster.freeName(`chaos ${settings.seed}`)
   cluster.label(live, { name, beginning: { type: 'chaos', at: Date.now() } })
   publish(run, { branch: live })
   await cluster.requestLive({ type: 'play' })

@@ -40,7 +40,7 @@ async function write(cluster: Debugger, value: string): Promise<void> {
 
 async function restore(runs: readonly LeftRun[]): Promise<Debugger> {
   const cluster = openCluster('next')
-  await restoreSandbox(cluster, runs, null)
+  await restoreSandbox(cluster, { own: runs[0], other: runs[1] }, null)
   expect(cluster.state().branches).toMatchObject([{ id: 'first', earliest: 0, divergence: null }])
   return cluster
 }
@@ -78,6 +78,14 @@ it('does not take elections for idle time', async () => {
   expect(leave()).toMatchObject([{ length: branchOf(cluster).length }])
 })
 
+it('keeps the story of many small entries and a large last one', async () => {
+  const cluster = openCluster('first')
+  const leave = await record(cluster)
+  for (let i = 0; i < 8; i++) await write(cluster, `${i}`)
+  await write(cluster, 'x'.repeat(50_000))
+  expect((await endOf(await restore(leave()))).committed).toEqual((await endOf(cluster)).committed)
+})
+
 it('keeps a fork that runs, with the run that it left', async () => {
   const cluster = openCluster('first')
   const leave = await record(cluster)
@@ -89,9 +97,10 @@ it('keeps a fork that runs, with the run that it left', async () => {
     .poll(() => leave().map(({ text }) => decodeRunFile(text)))
     .toMatchObject([wholeFile, wholeFile])
   expect(leave()).toMatchObject([
-    { name: 'main', isOwn: true },
-    { name: 'fork 1', isOwn: false },
+    { id: 'first', isOwn: true },
+    { id: cluster.state().live, isOwn: false },
   ])
+  expect(JSON.stringify(leave())).not.toMatch(/main|fork 1/u)
 })
 
 it('keeps what happened before it was started, and nothing until that is read', async () => {

@@ -1,4 +1,4 @@
-import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
+import type { BranchRecord } from '../../runtime/adapters/branches-indexeddb'
 import {
   isQuiet,
   withoutQuiet,
@@ -16,15 +16,15 @@ import { inSlices } from '../../runtime/recording/in-slices'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import {
   keptRun,
+  leastLength,
   maxEvents,
   maxReread,
   maxWholeRecords,
-  sizeOf,
 } from '../debug/branches/branch-file'
 import { summaryOf } from '../debug/branches/summarize-branch'
 
-/** A branch as the page left it, with the text of its run file. */
-export interface LeftRun extends KeptBranch {
+/** A branch as the page left it, with the text of its run file. Only releases up to 0.5.0 left its name here. */
+export interface LeftRun extends BranchRecord {
   readonly text: string
   /** The past event that was shown. Without it, the present was. */
   readonly shown?: number | undefined
@@ -75,49 +75,53 @@ interface Tape {
 /**
  * Holds the latest events of the own and the live branch in memory, because a page that ends can't wait for the recorder
  * or a database. Returns a function that writes them at once, the own one first. That returns null until the events
- * before this call have been read, which `onRead` reports.
+ * before this call have been read, which `onRead` reports. Given an id, it writes only that branch, if it has its end.
  */
 export function recordForReload(
   cluster: Debugger,
   onRead = (): void => {},
-): () => readonly LeftRun[] | null {
+): (id?: string) => readonly LeftRun[] | null {
   const tapes = new Map<string, Tape>()
   let hasRead = false
   const ownSpeed = followOwnSpeed(cluster)
   let timer: ReturnType<typeof setTimeout> | undefined
 
   async function refill(id: string, tape: Tape): Promise<void> {
-    tape.earlier = await readEarlier(cluster, id, tape.first, maxEvents)
-    await readWhole(cluster, id, tape, () => tapes.get(id) !== tape)
+    try {
+      tape.earlier = await readEarlier(cluster, id, tape.first, maxEvents)
+      await readWhole(cluster, id, tape, () => tapes.get(id) !== tape)
+    } catch {
+      // Without the earlier events, the run begins at the tape's first world.
+    }
+    tape.isRead = true
+    tape.former = null
   }
+
+  /** The own branch may wait behind the live one, so that no event tells of it. */
+  async function readWaitingOwn(): Promise<void> {
+    const { own, live, branches } = cluster.state()
+    const waiting = branches.find(({ id }) => id === own && id !== live)
+    if (waiting === undefined) return
+    const tape = newTape(await cluster.worldAt(waiting.length, own), null)
+    if (!tapes.has(own)) tapes.set(own, tape)
+    await refill(own, tape)
+  }
+  const ownRead = readWaitingOwn().catch(() => undefined)
 
   /** The world of a run that has begun. The state names its branch only after the event. */
   let begun: World | null = null
 
   function start(id: string, world: World, delayMs: number): void {
-    const parts = [{ first: world, records: [] }]
     const before = tapes.get(id)
-    const tape: Tape = {
-      first: world,
-      earlier: null,
-      parts,
-      whole: null,
-      last: world,
-      isRead: false,
-      former: (before?.isRead === true ? before : before?.former) ?? null,
-    }
+    const tape = newTape(world, (before?.isRead === true ? before : before?.former) ?? null)
     for (const other of tapes.keys()) if (other !== cluster.state().own) tapes.delete(other)
     tapes.set(id, tape)
     clearTimeout(timer)
-    // Without the earlier events, the run begins at this world.
     const read = () =>
-      void refill(id, tape)
-        .catch(() => undefined)
-        .then(() => {
-          hasRead = tape.isRead = true
-          tape.former = null
-          onRead()
-        })
+      void Promise.all([refill(id, tape), ownRead]).then(() => {
+        hasRead = true
+        onRead()
+      })
     if (delayMs === 0) read()
     else timer = setTimeout(read, delayMs)
   }
@@ -132,7 +136,16 @@ export function recordForReload(
     if (begun !== null) start(live, begun, 0)
     begun = null
   })
-  return () => (hasRead ? leftRuns(cluster, tapes, ownSpeed()) : null)
+  return (id) => {
+    if (!hasRead || (id !== undefined && tapes.get(id)?.isRead !== true)) return null
+    const { own, live } = cluster.state()
+    return leftRuns(cluster, new Set(id === undefined ? [own, live] : [id]), tapes, ownSpeed())
+  }
+}
+
+function newTape(first: World, former: Tape | null): Tape {
+  const parts = [{ first, records: [] }]
+  return { first, earlier: null, parts, whole: null, last: first, isRead: false, former }
 }
 
 /** The speed that the own cluster last had. Chaos and the first page set others, which the user has not chosen. */
@@ -191,8 +204,10 @@ function append(tape: Tape | undefined, steps: readonly RecordedStep[], world: W
     extendWhole(tape, step)
     tape.last = step.applied.world
   }
-  if (part.records.length >= maxEvents)
-    tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), { first: world, records: [] }]
+  if (part.records.length < maxEvents) return
+  // A part whose first world can't be written would only take up memory.
+  const isTooLarge = leastLength(recordedSince(part.first, [])) > maxLength
+  tape.parts = [...(isTooLarge ? [] : [part]), { first: world, records: [] }]
 }
 
 /** An idle end that can't be shortened, as with a frozen server, is left out until something happens. */
@@ -208,6 +223,10 @@ function recordsOf(parts: readonly Part[]): readonly WorldRecord[] {
   return parts.flatMap(({ records }) => records)
 }
 
+function recordedSince(world: World, records: readonly WorldRecord[]): Recorded {
+  return recordedFrom(world.header, world, { records, stood: [] })
+}
+
 /** A recording of a branch up to its end, and the number that the shown event has in it. */
 interface Version {
   readonly recorded: Recorded
@@ -220,8 +239,6 @@ interface Version {
  */
 function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> {
   const { first, earlier, parts, whole, last } = tape
-  const from = (world: World, records: readonly WorldRecord[]): Recorded =>
-    recordedFrom(world.header, world, { records, stood: [] })
   const hasAllParts = parts[0]?.first === first
   const records = recordsOf(parts)
   const latest = earlier && { ...earlier, records: [...earlier.records, ...records] }
@@ -234,16 +251,17 @@ function* versionsOf(tape: Tape, shown: number | undefined): Generator<Version> 
   }
   if (!isComplete && hasAllParts && latest !== null) yield { recorded: latest, shown }
   for (const [i, part] of [...parts, { first: last, records: [] }].entries())
-    yield { recorded: from(part.first, recordsOf(parts.slice(i))), shown }
+    yield { recorded: recordedSince(part.first, recordsOf(parts.slice(i))), shown }
 }
 
 function leftRuns(
   cluster: Debugger,
+  ids: ReadonlySet<string>,
   tapes: ReadonlyMap<string, Tape>,
   speed: number | undefined,
 ): readonly LeftRun[] {
   const { own, live, moment, branches, breakpoints, pausedAt } = cluster.state()
-  const saved = [...new Set([own, live])].flatMap((id) =>
+  const saved = [...ids].flatMap((id) =>
     branches.filter((each) => each.id === id && each.origin !== 'blank' && each.isWatched !== true),
   )
   const isElsewhere = moment !== null && saved.every(({ id }) => id !== moment.branch)
@@ -253,13 +271,11 @@ function leftRuns(
     shownAt: moment.world.at,
   }
   return saved.flatMap((branch) => {
-    const { id, name, isNamed } = branch
+    const { id } = branch
     const tape = tapes.get(id)?.former ?? tapes.get(id)
-    if (tape === undefined || sizeOf(tape.last) > maxLength) return []
+    if (tape === undefined) return []
     const about = {
       id,
-      name,
-      isNamed,
       summary: summaryOf(branch, branches),
       isOwn: id === own,
       isPlaying: cluster.isPlaying(id),
@@ -268,7 +284,8 @@ function leftRuns(
       at: Date.now(),
     }
     for (const version of versionsOf(tape, moment?.branch === id ? moment.event : undefined)) {
-      const run = keptRun(version.recorded, branch)
+      if (leastLength(version.recorded) > maxLength) continue
+      const run = keptRun(version.recorded, { id, name: null })
       const text = encodeRunFile({ ...run, breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }
       if (text.length <= maxLength) return [{ ...about, ...past, length: run.moment, text }]

@@ -209,7 +209,8 @@ describe('a run without its quiet stretches', () => {
     const debug = openDebugger(openSimulatedCluster(plainHeader))
     // A simulated cluster has no speed to restore.
     const keepsSpeed = true
-    await restoreSandbox(debug, leave() ?? expect.fail('a run is left'), null, keepsSpeed)
+    const own = leave()?.[0] ?? expect.fail('a run is left')
+    await restoreSandbox(debug, { own, other: undefined }, null, keepsSpeed)
     const { branches, moment } = debug.state()
     const story = storyOf(branches.at(-1)?.timeline ?? expect.fail('there is a branch'))
     expect(story.map(({ sentence }) => sentence)).toEqual(whole.sentences)

@@ -16,6 +16,7 @@ export function stubBrowser(): void {
     location: {},
     history,
     addEventListener: page.addEventListener.bind(page),
+    removeEventListener: page.removeEventListener.bind(page),
     dispatchEvent: page.dispatchEvent.bind(page),
   }
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)

@@ -4,17 +4,26 @@ import { abortIfCached } from './abort-if-cached'
 import type { BranchSummary } from './branch-summary'
 import { databaseName } from './disk/database-indexeddb'
 
-/** A stored branch as the list shows it, without its recording. */
-export interface KeptBranch {
+export interface BranchName {
   readonly id: string
   readonly name: string
-  /** The number of its last event. */
-  readonly length: number
-  /** When it was written, in milliseconds since 1970. */
-  readonly at: number
   /** Whether the user has given the name. Releases up to 0.4.0 stored neither this nor the summary. */
   readonly isNamed?: boolean | undefined
+}
+
+/** What is stored beside a recording. It has a name only until `putName` stores one. */
+export interface BranchRecord extends Omit<BranchName, 'name'> {
+  readonly name?: string | undefined
+  /** The number of its last event. */
+  readonly length: number
+  /** When its recording was taken, in milliseconds since 1970. */
+  readonly at: number
   readonly summary?: BranchSummary | undefined
+}
+
+/** A stored branch as the list shows it, without its recording. */
+export interface KeptBranch extends BranchRecord {
+  readonly name: string
 }
 
 /** Keeps branches after the page has closed, each with its recording as the text of a file. */
@@ -22,9 +31,14 @@ export interface BranchStore {
   /** All kept branches, the newest first. */
   list(): Promise<readonly KeptBranch[]>
   /** Resolves once the branch is written and the `deleted` ones are gone. */
-  put(kept: KeptBranch, text: string, deleted: readonly string[]): Promise<void>
+  put(record: BranchRecord, text: string, deleted: readonly string[]): Promise<void>
   /** The text of a branch, or null if it is no longer kept. */
   read(id: string): Promise<string | null>
+  /** Deletes a branch with its name. */
+  delete(id: string): Promise<void>
+  /** A name needs no recording. Except in WebKit, the write ends even if the page closes right after this call. */
+  putName(name: BranchName): Promise<void>
+  readName(id: string): Promise<BranchName | null>
   close(): void
 }
 
@@ -41,7 +55,8 @@ export type Shelf = 'branches' | 'what-ifs' | 'files'
 const lastRunsKey = 'last runs'
 
 interface Schema extends DBSchema {
-  branches: { key: string; value: KeptBranch }
+  branches: { key: string; value: BranchRecord }
+  names: { key: string; value: BranchName }
   recordings: { key: string; value: string }
 }
 
@@ -50,30 +65,42 @@ export async function openIndexedDbBranches(
   cluster: string,
   shelf: Shelf = 'branches',
 ): Promise<BranchStore & LastRunsStore> {
-  const database = await openDB<Schema>(databaseName(cluster, shelf), 1, {
-    upgrade(created, _from, _to, transaction) {
+  const database = await openDB<Schema>(databaseName(cluster, shelf), 2, {
+    upgrade(created, from, _to, transaction) {
       abortIfCached(transaction)
-      created.createObjectStore('branches', { keyPath: 'id' })
-      created.createObjectStore('recordings')
+      if (from < 1) {
+        created.createObjectStore('branches', { keyPath: 'id' })
+        created.createObjectStore('recordings')
+      }
+      created.createObjectStore('names', { keyPath: 'id' })
     },
     // Another page wants to delete the database.
     blocking: () => database.close(),
   })
   const read = async (id: string) =>
     (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null
-  async function putAtOnce(key: string, json: string): Promise<void> {
-    const transaction = database.transaction('recordings', 'readwrite')
-    const request = transaction.store.put(json, key)
+  async function putAtOnce<Store extends 'names' | 'recordings'>(
+    store: Store,
+    value: Schema[Store]['value'],
+    key?: string,
+  ): Promise<void> {
+    const transaction = database.transaction(store, 'readwrite')
+    const request = transaction.objectStore(store).put(value, key)
     // Otherwise the browser commits only once the page has seen the result. `abortIfCached` can't abort it after this.
     transaction.commit()
     await Promise.all([request, transaction.done])
   }
   return {
     async list() {
-      const all = await abortIfCached(database.transaction('branches')).store.getAll()
+      const transaction = abortIfCached(database.transaction(['branches', 'names']))
+      const records = await transaction.objectStore('branches').getAll()
+      const names = transaction.objectStore('names')
+      const all = await Promise.all(
+        records.map(async (record) => withName(record, await names.get(record.id))),
+      )
       return all.toSorted((a, b) => b.at - a.at)
     },
-    async put(kept, text, deleted) {
+    async put(record, text, deleted) {
       const transaction = abortIfCached(
         database.transaction(['branches', 'recordings'], 'readwrite'),
       )
@@ -81,14 +108,28 @@ export async function openIndexedDbBranches(
       const recordings = transaction.objectStore('recordings')
       await Promise.all([
         ...deleted.flatMap((id) => [branches.delete(id), recordings.delete(id)]),
-        branches.put(kept),
-        recordings.put(text, kept.id),
+        branches.put(record),
+        recordings.put(text, record.id),
         transaction.done,
       ])
     },
     read,
-    putLastRuns: (json) => putAtOnce(lastRunsKey, json),
+    async delete(id) {
+      const stores = ['branches', 'recordings', 'names'] as const
+      const transaction = abortIfCached(database.transaction(stores, 'readwrite'))
+      const deleted = stores.map((store) => transaction.objectStore(store).delete(id))
+      await Promise.all([...deleted, transaction.done])
+    },
+    putName: (name) => putAtOnce('names', name),
+    readName: async (id) =>
+      (await abortIfCached(database.transaction('names')).store.get(id)) ?? null,
+    putLastRuns: (json) => putAtOnce('recordings', json, lastRunsKey),
     readLastRuns: () => read(lastRunsKey),
     close: () => database.close(),
   }
+}
+
+/** A record has no name at all only if a full disk has refused it. */
+export function withName(record: BranchRecord, name: BranchName | null | undefined): KeptBranch {
+  return { ...record, name: record.name ?? 'unnamed', ...name }
 }

@@ -1,3 +1,4 @@
+import type { BranchDisks } from './reload/branch-disks'
 import type { NamedCommand } from '../../core/invariants/checker'
 import type { DiskDump } from '../adapters/disk/disk-dump'
 import type { ClientResult } from '../../core/client/client'
@@ -97,8 +98,13 @@ export interface Cluster {
    * the latest new one. Does nothing while that cluster runs.
    */
   backToOwn(): Promise<void>
-  /** Makes the run that is under way the user's own cluster, and deletes the disks of the former one. Rejects if its own are not whole. */
-  makeOwn(): Promise<void>
+  /**
+   * Makes the run that is under way the user's own cluster. Rejects if its disks are not whole. The former disks are
+   * deleted, unless they belong to another `branch` than this run: then they stay among `branchDisks`.
+   */
+  makeOwn(branch?: string): Promise<void>
+  /** Missing if the disks are in memory. */
+  readonly branchDisks?: BranchDisks | undefined
   /**
    * Reads at most `count` records of one of this cluster's runs, beginning at event `first`, as far
    * as they are kept. Earlier runs are kept until a new cluster begins.

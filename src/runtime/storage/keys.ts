@@ -63,7 +63,7 @@ export const storageKeys = {
   clusterUsedAt: perSite('raft-used', v.number(), replace),
   /** Where the user has dragged the servers. */
   serverPositions: perSite('raft-stage', schemas.recordOf(schemas.spot), replace),
-  /** The name that the user gave to the cluster's own branch. */
+  /** The name of the cluster's own branch, as releases up to 0.5.0 stored it. It is moved when it is read. */
   branchName: perSite('raft-branch', v.string(), replace),
   /** The scenario editor's text and drafts. Other tabs list them. */
   scenarioDrafts: perSite('raft-scenario', schemas.scenarioDrafts, replace),

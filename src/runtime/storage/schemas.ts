@@ -98,7 +98,7 @@ export const spot = v.object({ x: fraction, y: fraction })
 
 export const leftRun = v.object({
   id: v.string(),
-  name: v.string(),
+  name: v.optional(v.string()),
   length: v.number(),
   at: v.number(),
   text: v.string(),

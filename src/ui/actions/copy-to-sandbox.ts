@@ -1,5 +1,4 @@
 import { keptRun, maxReread } from '../../playground/debug/branches/branch-file'
-import { freeName } from '../../playground/debug/branches/free-names'
 import { shownBranch } from '../../playground/store/debug-store'
 import { setPresenting } from '../../playground/store/navigate'
 import { showWhileLive } from '../../playground/store/new-branch'
@@ -24,7 +23,7 @@ export async function copyToSandbox({ cluster, viewStore, place }: Stores): Prom
   viewStore.setState({ stage: 'ring', compared: null, selection: null })
   const { cluster: sandbox, clusterStore } = place.sandbox()
   const { branches, own } = sandbox.state()
-  const name = freeName({ branches: () => branches }, readName(`What if: ${title}`) ?? 'What if')
+  const name = sandbox.freeName(readName(`What if: ${title}`) ?? 'What if')
   const run = keptRun(recorded, { id: newRunName(), name })
   const beginning = { type: 'copy', at: Date.now() } as const
   const { branch } = await sandbox.open(run, { origin: 'stored', beginning })

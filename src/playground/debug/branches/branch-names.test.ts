@@ -4,8 +4,7 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { openDebugger } from '../open-debugger'
 import { branchCalled, figure8 } from '../../testing/shared-pairs'
-import { givenName, nextName } from './branch-names'
-import { freeName, withFreeNames } from './free-names'
+import { freeName, givenName, mainName, nextName } from './branch-names'
 
 /** Branches that only have names. */
 function named(...names: readonly string[]) {
@@ -62,8 +61,10 @@ describe('the name of a branch', () => {
   })
 })
 
-it('branches of earlier visits are listed under names that differ', () => {
-  const kept = ['run 2', 'run 2', 'run 3'].map((name) => ({ name }))
-  const names = withFreeNames(['main', 'run 2'], kept).map(({ name }) => name)
-  expect(names).toEqual(['run 2 (2)', 'run 2 (3)', 'run 3'])
+it('a stored branch keeps its name from all others, until it is loaded and renamed', () => {
+  const tree = { ...named('fork 1'), stored: named('main', 'fork 2').branches() }
+  expect([mainName(tree), nextName(tree, 'fork')]).toEqual(['main 2', 'fork 3'])
+  expect(() => givenName(tree, 'id of fork 1', 'main')).toThrow('already called main')
+  const renamed = { ...tree, branches: () => [{ id: 'id of main', name: 'mine' }] }
+  expect(mainName(renamed)).toBe('main')
 })

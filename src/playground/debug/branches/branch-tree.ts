@@ -29,8 +29,10 @@ import {
 export class BranchTree {
   /** By id, oldest first. */
   readonly #branches = new Map<string, StoredBranch>()
-  /** The ids and names of branches elsewhere. */
-  readonly reserved = new Set<string>()
+  /** The ids of branches elsewhere. */
+  reservedIds: readonly string[] = []
+  /** The branches that the browser stores, whether or not they are loaded. */
+  stored: readonly Pick<Branch, 'id' | 'name'>[] = []
 
   branches(): readonly Branch[] {
     return [...this.#branches.values()].map(({ branch }) => branch)

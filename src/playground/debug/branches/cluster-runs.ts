@@ -3,7 +3,7 @@ import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Origin } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
-import { nextName } from './branch-names'
+import { mainName, nextName } from './branch-names'
 
 /** The runs that the cluster has had since it was last started anew, and their branches. */
 export interface ClusterRuns {
@@ -62,7 +62,7 @@ function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World):
   tree.add({
     id: header.run,
     origin: originOf(world, isFork),
-    name: from === null ? 'main' : nextName(tree, isFork ? 'fork' : 'run'),
+    name: from === null ? mainName(tree) : nextName(tree, isFork ? 'fork' : 'run'),
     header: { ...header, image: from === null ? null : world },
     first,
     parent: from !== null && isFork ? { branch: left, event: from.event } : null,

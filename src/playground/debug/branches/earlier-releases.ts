@@ -1,6 +1,6 @@
 // Releases up to 0.4.0 stored neither where a branch came from nor who named it. For their data, only the id and the name
 // can tell. Never change these patterns: they describe old data.
-import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchRecord, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import { isGiven } from '../../../runtime/recording/shared-run'
 import type { BranchSummary } from '../../../runtime/adapters/branch-summary'
 
@@ -8,13 +8,13 @@ import type { BranchSummary } from '../../../runtime/adapters/branch-summary'
 const formerOwnName = 'before reload'
 
 /** Gives a last run its branch's id, to which they added `-short` for a long run, and says whether it is the own one. */
-export function upgradeLastRun<Run extends KeptBranch & { readonly isOwn?: boolean | undefined }>(
+export function upgradeLastRun<Run extends BranchRecord & { readonly isOwn?: boolean | undefined }>(
   run: Run,
   place: number,
 ): Run {
   if (run.isOwn !== undefined) return run
   const isOwn = place === 0 && run.name === formerOwnName
-  return { ...run, id: run.id.replace(/-short$/u, ''), isOwn }
+  return { ...run, id: run.id.replace(/-short$/u, ''), isOwn, ...(isOwn && { name: undefined }) }
 }
 
 export function keptSummary({ summary, at }: Pick<KeptBranch, 'summary' | 'at'>): BranchSummary {

@@ -4,7 +4,12 @@ import { patiently } from '../../../core/lib/testing/patiently'
 import { serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
-import type { BranchStore, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import {
+  withName,
+  type BranchName,
+  type BranchStore,
+  type KeptBranch,
+} from '../../../runtime/adapters/branches-indexeddb'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { openFile } from '../../sharing/share-run'
 import { storyOf } from '../../story/story'
@@ -13,21 +18,30 @@ import { branchOf, endOf } from '../../testing/saved-tab'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { keptRun, maxEvents, maxWholeRecords } from './branch-file'
-import { keepBranches, maxBranches, putBranch, type BranchKeeper } from './kept-branches'
+import { keepBranches, type BranchKeeper } from './kept-branches'
+import { maxBranches, putBranch } from './put-branch'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 
 /** The browser's storage. */
 let files: Map<string, string>
+let names: Map<string, BranchName>
 let kept: readonly KeptBranch[]
 
 const store: BranchStore = {
   list: async () => kept,
   async put(branch, text, deleted) {
-    kept = [branch, ...kept.filter(({ id }) => ![branch.id, ...deleted].includes(id))]
+    const others = kept.filter(({ id }) => ![branch.id, ...deleted].includes(id))
+    kept = [withName(branch, names.get(branch.id)), ...others]
     files.set(branch.id, text)
   },
   read: async (id) => files.get(id) ?? null,
+  delete: () => expect.fail('nothing is deleted by itself'),
+  async putName(name) {
+    names.set(name.id, name)
+    kept = kept.map((each) => withName(each, names.get(each.id)))
+  },
+  readName: async (id) => names.get(id) ?? null,
   close: () => {},
 }
 
@@ -44,6 +58,7 @@ function openPage(run: string): void {
 
 beforeEach(() => {
   files = new Map()
+  names = new Map()
   kept = []
   openPage('first')
 })
@@ -67,7 +82,7 @@ async function reopen(): Promise<void> {
   const opened = await openFile(new Blob([(await store.read(kept[0]?.id ?? '')) ?? '']))
   if (opened.type === 'refused') throw new Error(opened.refusal)
   expect(opened.complaints).toEqual([])
-  await debug.open(opened.run)
+  await debug.open(opened.run, { name: kept[0]?.name ?? '' })
 }
 
 describe('a branch that is kept', () => {
@@ -179,42 +194,35 @@ describe('a full store', () => {
   const put = async (name: string, isNamed?: boolean, id = name) =>
     (await putBranch(store, { id, name, isNamed, length: 1, at: 0 }, '')).map((each) => each.name)
 
-  async function fill(isNamed: boolean): Promise<void> {
-    while (kept.length < maxBranches) expect(await put(`run ${kept.length}`, isNamed)).toEqual([])
+  async function fill(count = maxBranches): Promise<void> {
+    for (let i = 0; i < count; i++) expect(await put(`run ${i}`, false)).toEqual([])
   }
 
-  it.each([true, false])(
-    'loses its oldest unnamed branch, and says so, for a new one that is named: %s',
-    async (isNamed) => {
-      await put('mine', true)
-      await fill(false)
-      expect(await put('new', isNamed)).toEqual(['run 1'])
-      expect([kept.length, keptNames().at(-1)]).toEqual([maxBranches, 'mine'])
-    },
-  )
-
-  it('of named branches loses none for unnamed ones, and the oldest for a named one', async () => {
-    await fill(true)
-    expect(await put('fork 1', false)).toEqual([])
-    expect(await put('fork 2', false)).toEqual(['fork 1'])
-    expect(await put('mine', true)).toEqual(['run 0', 'fork 2'])
+  it('loses its oldest unnamed branch for a new one, and says so', async () => {
+    await fill()
+    expect(await put('new', false)).toEqual(['run 0'])
     expect(kept).toHaveLength(maxBranches)
   })
 
+  it('loses nothing for a named branch, and never a named one', async () => {
+    await fill()
+    for (let i = 0; i <= maxBranches; i++) expect(await put(`mine ${i}`, true)).toEqual([])
+    expect(await put('new', false)).toEqual(['run 0'])
+    expect(kept).toHaveLength(2 * maxBranches + 1)
+  })
+
   it('loses nothing when one of its branches is written again', async () => {
-    await fill(true)
-    await put('fork 1', false)
-    expect(await put('fork 1', false)).toEqual([])
-    expect(await put('run 5', true)).toEqual([])
-    expect(kept).toHaveLength(maxBranches + 1)
+    await fill()
+    expect(await put('run 5', false)).toEqual([])
+    expect(kept).toHaveLength(maxBranches)
   })
 
   it.each(['before reload', 'continued', 'chaos 7', 'fork 3'])(
     'keeps a branch that the user has named “%s”',
     async (name) => {
       await put(name, true)
-      await fill(false)
-      expect(await put('new', false)).toEqual(['run 1'])
+      await fill()
+      expect(await put('new', false)).toEqual(['run 0'])
     },
   )
 
@@ -223,15 +231,15 @@ describe('a full store', () => {
     async (name) => {
       await put('my experiment')
       await put(name)
-      await fill(true)
-      expect(await put('new', true)).toEqual([name])
+      await fill(maxBranches - 1)
+      expect(await put('new', false)).toEqual([name])
     },
   )
 
   it('first loses a demo that an earlier release has stored, without a word', async () => {
     await put('fork 1')
     await put('A write', undefined, 'demo-write')
-    await fill(false)
+    await fill(maxBranches - 2)
     expect(await put('new', false)).toEqual([])
     expect(keptNames()).toContain('fork 1')
     expect(keptNames()).not.toContain('A write')

@@ -3,7 +3,7 @@ import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
 import { newWorld } from '../../../core/world/new-world'
 import { pausedIfForked } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import { freeName } from './free-names'
+import { freeName } from './branch-names'
 import type { AddedBranch, BranchTree } from './branch-tree'
 import type { OpenedBranches, Point } from '../debugger'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
@@ -91,6 +91,6 @@ async function add(
 /** A run of this page may come back by a link, so its id may be taken. */
 function freeId(tree: BranchTree, run: string): string {
   let id = run
-  for (let i = 2; tree.has(id) || tree.reserved.has(id); i++) id = `${run}.${i}`
+  for (let i = 2; tree.has(id) || tree.reservedIds.includes(id); i++) id = `${run}.${i}`
   return id
 }

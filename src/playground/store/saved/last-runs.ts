@@ -1,14 +1,16 @@
 import type { BranchStore, LastRunsStore } from '../../../runtime/adapters/branches-indexeddb'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
+import { saveWork, withdrawWork } from '../../../runtime/storage/work-writer'
 import { upgradeLastRun } from '../../debug/branches/earlier-releases'
 import { restPerWork, usualRestMs } from '../../debug/branches/kept-branches'
+import { runFileOf } from '../../debug/branches/save-branch'
 import type { Debugger } from '../../debug/debugger'
-import { recordForReload, type LeftRun } from '../../sharing/before-reload'
+import type { LeftRun } from '../../sharing/before-reload'
 import { onHidden } from './on-hidden'
-import { isOwn } from './restore-sandbox'
 
 export interface LastRuns {
+  /** The runs come with their stored names. */
   read(): Promise<readonly LeftRun[]>
   /** Only session storage can be written while a page ends. Only the database outlasts the tab. */
   writeForTab(runs: readonly LeftRun[]): void
@@ -27,14 +29,30 @@ export function openLastRuns(name: string, store: (BranchStore & LastRunsStore) 
       const runs = newest
         .map(upgradeLastRun)
         .filter(({ isReproducible }) => isReproducible !== true)
-      return Promise.all(runs.map((run) => withNewestText(run, store)))
+      return Promise.all(runs.map((run) => completed(run, store)))
     },
     writeForTab(runs) {
       // If the new runs don't fit, the next page must not take the old ones instead.
       session.remove(name)
       if (runs.length > 0) session.write(name, runs)
     },
-    writeForBrowser: (runs) => void store?.putLastRuns(JSON.stringify(runs)).catch(() => undefined),
+    writeForBrowser(runs) {
+      if (store === null) return
+      const json = JSON.stringify(runs)
+      const live = runs.at(-1)
+      const id = `last runs of ${name}`
+      if (live === undefined) {
+        withdrawWork(id)
+        // An old run that stays does no harm, because it is compared with the disks.
+        return void store.putLastRuns(json).catch(() => undefined)
+      }
+      void saveWork({
+        id,
+        what: 'the story of your run',
+        write: () => store.putLastRuns(json),
+        file: () => runFileOf('run', live.text),
+      })
+    },
     clear() {
       lastRuns.writeForTab([])
       lastRuns.writeForBrowser([])
@@ -47,10 +65,10 @@ export function openLastRuns(name: string, store: (BranchStore & LastRunsStore) 
 export function saveLastRuns(
   cluster: Debugger,
   lastRuns: LastRuns,
+  current: () => readonly LeftRun[] | null,
   actedIn: () => string,
   signal: AbortSignal,
 ): void {
-  const current = recordForReload(cluster)
   function save(write: (runs: readonly LeftRun[]) => void): void {
     const runs = current()
     if (runs !== null) write(runs.map((run) => ({ ...run, isActedIn: run.id === actedIn() })))
@@ -71,7 +89,7 @@ export function saveLastRuns(
   let { own } = cluster.state()
   let story: unknown = null
   cluster.watch((state) => {
-    // After a crash, the run of a former own cluster must not take the place of this one's disks.
+    // A former own branch is stored with the other branches, unless a new cluster has deleted it.
     if (state.own !== own) lastRuns.clear()
     // Heartbeats leave the plot as it is, so an idle cluster is not saved again and again.
     const plot = state.branches.find(({ id }) => id === state.live)?.timeline.plot
@@ -81,10 +99,12 @@ export function saveLastRuns(
   })
 }
 
-/** A side branch may have been stored after it was saved as a last run. */
-async function withNewestText(run: LeftRun, store: BranchStore | null): Promise<LeftRun> {
-  const kept = isOwn(run) ? undefined : (await store?.list())?.find(({ id }) => id === run.id)
-  const text =
-    kept !== undefined && kept.at > run.at + usualRestMs ? await store?.read(run.id) : null
-  return kept === undefined || text == null ? run : { ...run, ...kept, text, shown: undefined }
+/** Adds the name. A side branch may also have been stored after it was saved as a last run. */
+async function completed(run: LeftRun, store: BranchStore | null): Promise<LeftRun> {
+  if (store === null) return run
+  const kept = (await store.list()).find(({ id }) => id === run.id)
+  const named = { ...run, ...(await store.readName(run.id)) }
+  const isOutdated = run.isOwn !== true && kept !== undefined && kept.at > run.at + usualRestMs
+  const text = isOutdated ? await store.read(run.id) : null
+  return text === null ? named : { ...named, ...kept, text, shown: undefined }
 }

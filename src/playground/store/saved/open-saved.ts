@@ -1,11 +1,19 @@
 import { RequestError } from '../../../core/lib/request-error'
-import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { Recorded } from '../../../core/world/replay'
+import type { BranchRecord } from '../../../runtime/adapters/branches-indexeddb'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
+import { keptRun } from '../../debug/branches/branch-file'
 import { isNamed, keptSummary } from '../../debug/branches/earlier-releases'
 import type { BranchLabel, Debugger } from '../../debug/debugger'
 import { openRunText } from '../../sharing/share-run'
 
-type Saved = Omit<KeptBranch, 'length'>
+type Saved = Omit<BranchRecord, 'length'>
+
+/** The text of a branch's file, or its servers' start from the disks if only those are kept. */
+export type SavedContent = string | Recorded
+
+const onlyDisks =
+  'The browser has kept the disks of this branch, but not its story. The servers start from these disks.'
 
 /**
  * Adds a stored run to the branches, and shows its end. Resolves with the branch's id. Only a page's last run knows the
@@ -14,27 +22,37 @@ type Saved = Omit<KeptBranch, 'length'>
 export async function openSaved(
   cluster: Debugger,
   kept: Saved,
-  text: string,
+  content: SavedContent,
   isLastRun = false,
 ): Promise<string> {
-  const run = await runOf(kept, text)
+  const run = await runOf(kept, content)
   if (isLastRun) cluster.setBreakpoints(run.breakpoints)
-  return (await cluster.open(run, labelOf(kept))).branch
+  return (await cluster.open(run, labelOf(kept, content))).branch
 }
 
 /** Adds a stored run to the branches, and leaves the view as it is. */
-export async function addSaved(cluster: Debugger, kept: Saved, text: string): Promise<void> {
-  await cluster.add(await runOf(kept, text), labelOf(kept))
+export async function addSaved(
+  cluster: Debugger,
+  kept: Saved,
+  content: SavedContent,
+): Promise<void> {
+  await cluster.add(await runOf(kept, content), labelOf(kept, content))
 }
 
-async function runOf(kept: Saved, text: string): Promise<SharedRun> {
-  const opened = await openRunText(text)
+async function runOf({ id }: Saved, content: SavedContent): Promise<SharedRun> {
+  if (typeof content !== 'string') return keptRun(content, { id, name: null })
+  const opened = await openRunText(content)
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
-  // Earlier releases moved a branch to another id without changing its text.
-  return { ...opened.run, header: { ...opened.run.header, run: kept.id } }
+  // A branch may have been moved to another id without a change to its text.
+  return { ...opened.run, header: { ...opened.run.header, run: id } }
 }
 
-function labelOf(kept: Saved): BranchLabel {
-  const { beginning } = keptSummary(kept)
-  return { origin: 'stored', beginning, name: kept.name, isNamed: isNamed(kept) }
+function labelOf(kept: Saved, content: SavedContent): BranchLabel {
+  const { name } = kept
+  return {
+    origin: 'stored',
+    beginning: keptSummary(kept).beginning,
+    ...(name !== undefined && { name, isNamed: isNamed({ ...kept, name }) }),
+    ...(typeof content !== 'string' && { preface: onlyDisks }),
+  }
 }

@@ -6,12 +6,9 @@ import {
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
-import {
-  keepBranches,
-  maxBranches,
-  putBranch,
-  type BranchKeeper,
-} from '../../debug/branches/kept-branches'
+import { keepBranches, type BranchKeeper } from '../../debug/branches/kept-branches'
+import { maxBranches, putBranch } from '../../debug/branches/put-branch'
+import { saveBranch } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
 import { addNotice, type NoticeStore } from '../cluster-store'
@@ -63,14 +60,20 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
       )
       function saveLive(): void {
         const run = current()?.findLast(({ id }) => isWhatIf(id))
-        if (run === undefined) return
+        const branch = cluster.state().branches.find(({ id }) => id === run?.id)
+        if (run === undefined || branch === undefined) return
+        void keeper.then((opened) => opened?.writeName(branch))
         session.write(sessionName, [run])
         // Only this write is quick enough for a tab that is being closed.
         whatIfs.then((store) => store?.putLastRuns(JSON.stringify([run]))).catch(() => undefined)
         void queue.run(async () => {
           // A write that is under way is older.
           await (await keeper)?.flush()
-          onWritten(await put(await whatIfs, run))
+          const store = await whatIfs
+          const { id, length, at, summary, text } = run
+          const record = { id, length, at, summary }
+          if (store !== null)
+            await saveBranch(store, { record, text, name: branch.name }, onWritten)
         })
       }
       addEventListener('pagehide', saveLive, { signal })
@@ -84,10 +87,11 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
         const last = JSON.parse((await store?.readLastRuns()) ?? '[]') as readonly SavedRun[]
         const found = [...(session.read(sessionName) ?? []), ...last, await read(store, id)]
         const copies = found.flatMap((run) => (run?.id === id ? [run] : []))
-        return copies.toSorted((a, b) => b.at - a.at)[0] ?? null
+        const newest = copies.toSorted((a, b) => b.at - a.at)[0]
+        return newest === undefined ? null : { ...newest, ...(await store?.readName(id)) }
       }),
     readRelatives: (whatIf) => queue.run(async () => readRelatives(await whatIfs, whatIf)),
-    putFile: (file) => void queue.run(async () => put(await files, { ...file, length: 0 })),
+    putFile: (file) => void queue.run(async () => putFile(await files, file)),
     readFile: (id) => queue.run(async () => read(await files, id)),
   }
 }
@@ -107,14 +111,9 @@ export function withFallback(own: SavedPages, other: SavedPages): SavedPages {
   }
 }
 
-/** Resolves with the runs that had to go. */
-async function put(
-  store: BranchStore | null,
-  { id, name, isNamed, length, at, summary, text }: SavedRun & Pick<KeptBranch, 'length'>,
-): Promise<readonly KeptBranch[]> {
-  if (store === null) return []
-  // The disk may be full.
-  return putBranch(store, { id, name, isNamed, length, at, summary }, text).catch(() => [])
+/** If the disk is full, the user still has the file. */
+async function putFile(store: BranchStore | null, { text, ...file }: SavedRun): Promise<void> {
+  if (store !== null) await putBranch(store, { ...file, length: 0 }, text).catch(() => undefined)
 }
 
 function deletedWords(savedAt: number): string {
@@ -122,7 +121,7 @@ function deletedWords(savedAt: number): string {
     dateStyle: 'medium',
     timeStyle: 'short',
   })
-  return `The browser keeps ${maxBranches} “what ifs”, so it no longer stores the one of ${time}.`
+  return `The browser keeps ${maxBranches} “what ifs” that you have not named, so it no longer stores the one of ${time}.`
 }
 
 async function readRelatives(
@@ -130,7 +129,7 @@ async function readRelatives(
   whatIf: SavedRun,
 ): Promise<readonly SavedRun[]> {
   const others = ((await store?.list()) ?? []).filter(({ id }) => id !== whatIf.id)
-  const rootOf = ({ id, summary }: Omit<KeptBranch, 'length'>): string => {
+  const rootOf = ({ id, summary }: Pick<KeptBranch, 'id' | 'summary'>): string => {
     const parentId = summary?.beginning.parent?.id
     const parent = [whatIf, ...others].find((each) => each.id === parentId)
     return parent === undefined ? (parentId ?? id) : rootOf(parent)

@@ -1,9 +1,11 @@
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 
 import { openLiveDisks } from '../../../runtime/cluster/reload/live-disks'
 import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
+import { keptBranchesStore } from '../kept-branches-store'
+import { openSaved } from './open-saved'
 import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
 
 let name: string
@@ -101,28 +103,64 @@ it('a write that was acknowledged after the last recording survives a crash', as
   await write(first.cluster, '1')
   const second = await reload(first)
   await write(second.cluster, '2')
+  second.cluster.rename(second.cluster.state().own, 'mine')
+  await write(second.cluster, '3')
 
-  const { cluster } = await reopenAfterCrash(second)
-  expect(cluster.state().branches.map((branch) => branch.name)).toEqual(['main', 'main, earlier'])
+  const { cluster, storedNames } = await reopenAfterCrash(second)
+  expect(cluster.state().branches).toMatchObject([{ name: 'mine', isNamed: true }])
+  expect(await storedNames()).toContain('mine, earlier')
   expect(branchOf(cluster).preface).toMatch(/newer than the recording/u)
   await expect.poll(cluster.isPlaying).toBe(true)
-  await expectValue(cluster, '2')
+  await expectValue(cluster, '3')
 })
+
+/** Leaves x=old future in the former own branch, and x=new future in the own one. */
+async function actInPast({ cluster, followUser }: SavedTab): Promise<void> {
+  await write(cluster, '1')
+  const { length } = branchOf(cluster)
+  await write(cluster, 'old future')
+  await pause(cluster)
+  await cluster.goTo(length)
+  await cluster.fork()
+  await followUser()
+  await cluster.request({ type: 'play' })
+  await write(cluster, 'new future')
+}
 
 it('an act in the past has the disks after a crash, and the old future is a stored branch', async () => {
   const first = await openPage()
-  await write(first.cluster, '1')
-  const { length } = branchOf(first.cluster)
-  await write(first.cluster, 'old future')
-  await pause(first.cluster)
-  await first.cluster.goTo(length)
-  await first.cluster.fork()
-  await first.followUser()
-  await first.cluster.request({ type: 'play' })
-  await write(first.cluster, 'new future')
+  await actInPast(first)
+  await expect.poll(() => first.cluster.branchDisks?.formers()).toEqual([])
 
   const { cluster, store } = await reopenAfterCrash(first)
+  expect(branchOf(cluster).name).toBe('fork 1')
   await expectValue(cluster, 'new future')
   const old = (await store.list()).find((kept) => kept.name === 'main') ?? expect.fail()
   expect(await store.read(old.id)).toContain('old future')
+})
+
+it('an old future whose recording can’t be stored keeps its disks, and goes on from them', async () => {
+  const first = await openPage()
+  const { own } = first.cluster.state()
+  const { put } = IDBObjectStore.prototype
+  const refusal = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (
+    this: IDBObjectStore,
+    ...given
+  ) {
+    if (this.name !== 'branches') return put.apply(this, given)
+    throw new DOMException('The disk is full.', 'QuotaExceededError')
+  })
+  onTestFinished(() => refusal.mockRestore())
+  await actInPast(first)
+
+  const { cluster, followUser } = await reopenAfterCrash(first)
+  await expectValue(cluster, 'new future')
+  const { branches, read } = keptBranchesStore.getState()
+  const old = branches?.find(({ name }) => name === 'main') ?? expect.fail('it is listed')
+  await openSaved(cluster, old, (await read(own)) ?? expect.fail('it is kept'))
+  expect(branchOf(cluster)).toMatchObject({ id: own, divergence: null, violations: [] })
+  await cluster.continueBranch(own)
+  await followUser()
+  await expectValue(cluster, 'old future')
+  expect((await cluster.verify()).divergence).toBeNull()
 })

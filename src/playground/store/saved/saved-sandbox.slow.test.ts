@@ -5,9 +5,10 @@ import { worldHash } from '../../../core/world/hash'
 import { logOf } from '../../../core/world/queries'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
+import { unsavedWork } from '../../../runtime/storage/work-writer'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { maxEvents } from '../../debug/branches/branch-file'
-import { maxBranches } from '../../debug/branches/kept-branches'
+import { maxBranches } from '../../debug/branches/put-branch'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
 import { recordRuleRun } from '../../debug/rules/rule-run'
@@ -119,7 +120,7 @@ describe('a reload', () => {
     await first.cluster.fork('script')
     await crash(first.cluster, s2)
     const { live } = first.cluster.state()
-    const { cluster } = await reload(first)
+    const { cluster } = await reload(await reload(first))
     expect(cluster.state()).toMatchObject({ own: 'first', live, shown: live, moment: null })
     expect(namesIn(cluster)).toEqual(['main', 'fork 1'])
     expect((await endOf(cluster)).servers[s2]?.status).toBe('down')
@@ -217,27 +218,29 @@ describe('the disks', () => {
     { what: 'another write at the same index and term', onDisks: ['2'], isSamePlace: true },
   ])('win with $what, and the story says so', async ({ onDisks, isSamePlace }) => {
     const first = await openUsedPage()
-    const { cluster, storedNames } = await reload(first, onDisks)
+    const second = await reload(first, onDisks)
+    const { cluster, storedNames } = second
     const { own, ...state } = cluster.state()
     expect(state).toMatchObject({ live: own, shown: own, moment: null })
-    expect(namesIn(cluster)).toEqual(['main', 'main, earlier'])
+    expect([namesIn(cluster), await storedNames()]).toEqual([['main'], ['main, earlier']])
     expect(branchOf(cluster).preface).toMatch(/disks, which were newer than the recording/u)
     expect(sentencesIn(cluster).join(' ')).toContain('x=2')
-    expect(sentencesIn(cluster, 'first')).toEqual(sentencesIn(first.cluster))
-    await expect.poll(storedNames).toEqual(['main, earlier'])
+    const earlier = await openStoredBranch(second, 'main, earlier')
+    expect(sentencesIn(cluster, earlier)).toEqual(sentencesIn(first.cluster))
 
     const lastPlaceIn = async (id: string) => {
       const log = logOf((await endOf(cluster, id)).servers[s1] ?? expect.fail())
       return `${lastIndex(log)} ${entryAt(log, lastIndex(log))?.term}`
     }
-    expect((await lastPlaceIn(own)) === (await lastPlaceIn('first'))).toBe(isSamePlace)
+    expect((await lastPlaceIn(own)) === (await lastPlaceIn(earlier))).toBe(isSamePlace)
   })
 
   it('leave a named run named when they win', async () => {
     const first = await openUsedPage()
     first.cluster.rename('first', 'mine')
-    const { cluster } = await reload(first, ['1', '2'])
+    const { cluster, storedNames } = await reload(first, ['1', '2'])
     expect(branchOf(cluster)).toMatchObject({ name: 'mine', isNamed: true })
+    await expect.poll(storedNames).toEqual(['mine', 'mine, earlier'])
   })
 
   it('win if only the leader had the write in the recording', async () => {
@@ -251,7 +254,7 @@ describe('the disks', () => {
     while (lastIndex(await leaderLog()) === length) await first.cluster.move('next')
     await first.leave()
     const { cluster } = await openPage('first', ['1', '2'])
-    expect(namesIn(cluster)).toEqual(['main', 'main, earlier'])
+    expect(branchOf(cluster).preface).toMatch(/disks, which were newer than the recording/u)
   })
 
   it('cost a side branch none of its events when they win', async () => {
@@ -274,18 +277,11 @@ describe('an act in the past', () => {
     return tab
   }
 
-  it('gets the disks only once the old future is stored', async () => {
+  it('gets the disks, and the old future is stored', async () => {
     const first = await actInPast()
-    const makeOwn = first.cluster.makeOwn
-    let storedThen: readonly string[] = []
-    first.cluster.makeOwn = async () => {
-      // A read waits for the writes that have begun, and for no others.
-      storedThen = await first.storedNames()
-      return makeOwn()
-    }
     await first.followUser()
-    expect(storedThen).toContain('main')
     expect(first.cluster.state().own).toBe(first.cluster.state().live)
+    await expect.poll(first.storedNames).toContain('main')
 
     first.crash()
     const second = await openPage('second')
@@ -293,17 +289,22 @@ describe('an act in the past', () => {
     expect(await shownHash(second.cluster)).toBe(worldHash(await endOf(first.cluster, 'first')))
   })
 
-  it('leaves the disks to the old future while that can’t be stored, and says so', async () => {
-    const { cluster, followUser, notices } = await actInPast()
+  it('gets the disks while nothing else can be stored, which is said and made up for', async () => {
+    const { cluster, followUser, storedNames, hide } = await actInPast()
+    const unsaved = () => unsavedWork.getState().map(({ what }) => what)
     const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
       throw new DOMException('The disk is full.', 'QuotaExceededError')
     })
     await followUser()
-    expect(cluster.state().own).toBe('first')
-    expect(notices()).toEqual([expect.stringContaining('could not store “main”')])
-    put.mockRestore()
-    await followUser()
     expect(cluster.state().own).toBe(cluster.state().live)
+    cluster.rename('first', 'mine')
+    await expect
+      .poll(unsaved)
+      .toEqual(expect.arrayContaining(['the branch “mine”', 'the name “mine”']))
+    put.mockRestore()
+    hide()
+    await expect.poll(unsaved).toEqual([])
+    expect(await storedNames()).toContain('mine')
   })
 
   it('is not undone after a crash by the last run of the former own cluster', async () => {
@@ -328,7 +329,7 @@ describe('the stored branches', () => {
 
   it('lose an unnamed one first, and a notice says which', async () => {
     const { cluster, hide, notices, storedNames } = await openUsedPage()
-    for (let i = 1; i <= maxBranches + 1; i++) {
+    for (let i = 1; i <= maxBranches + 2; i++) {
       await cluster.fork('script')
       if (i === 1) cluster.rename(cluster.state().live, 'mine')
       hide()
@@ -336,8 +337,10 @@ describe('the stored branches', () => {
     }
     await expect
       .poll(notices)
-      .toEqual([`The browser keeps ${maxBranches} branches, so it no longer stores “fork 1”.`])
-    expect(await storedNames()).toHaveLength(maxBranches)
+      .toEqual([
+        `The browser keeps ${maxBranches} branches that you have not named, so it no longer stores “fork 1”.`,
+      ])
+    expect(await storedNames()).toHaveLength(maxBranches + 1)
     expect(await storedNames()).toContain('mine')
   })
 
@@ -350,6 +353,39 @@ describe('the stored branches', () => {
     await cluster.fork()
     expect(branchOf(cluster).name).toBe('fork 2')
   })
+})
+
+it('a new cluster takes no stored name, and changes none', async () => {
+  const first = await openUsedPage()
+  await first.cluster.fork()
+  await first.followUser()
+  await expect.poll(first.storedNames).toContain('main')
+  expect(() => first.cluster.rename(first.cluster.state().own, 'main')).toThrow('already called')
+  first.crash()
+  const { cluster, storedNames } = await openPage('second')
+  expect(namesIn(cluster)).toEqual(['main 2'])
+  expect(await storedNames()).toContain('main')
+})
+
+it('takes over the names that the release 0fcfc8c7 had in local storage and in the last runs', async () => {
+  const first = await openUsedPage()
+  await first.cluster.fork('script')
+  await first.leave()
+  const [own, side] = JSON.parse(sessionStorage.getItem('raft-reload/main') ?? '')
+  const named = [
+    { ...own, name: 'mine', isNamed: true },
+    { ...side, name: 'aside', isNamed: true },
+  ]
+  for (const { id } of named) await first.store.delete(id)
+  sessionStorage.setItem('raft-reload/main', JSON.stringify(named))
+  localStorage.setItem('raft-branch/main', '"mine"')
+  const second = await openPage('second')
+  expect(localStorage.getItem('raft-branch/main')).toBeNull()
+  const { cluster } = await reload(second)
+  expect(cluster.state().branches).toMatchObject([
+    { name: 'mine', isNamed: true },
+    { name: 'aside', isNamed: true },
+  ])
 })
 
 it('saves the story without any event of the page, for a browser that quits', async () => {

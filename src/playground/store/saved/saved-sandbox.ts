@@ -1,29 +1,26 @@
 import { reasonOf } from '../../../core/lib/reason-of'
 import { parseRoute } from '../../../route'
-import {
-  openIndexedDbBranches,
-  type BranchStore,
-  type KeptBranch,
-  type LastRunsStore,
-} from '../../../runtime/adapters/branches-indexeddb'
-import { readName } from '../../../runtime/recording/shared-run'
+import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
-import { keepBranches, maxBranches, putBranch } from '../../debug/branches/kept-branches'
+import { keepBranches, type BranchKeeper } from '../../debug/branches/kept-branches'
+import { maxBranches } from '../../debug/branches/put-branch'
+import { saveBranch, type OnWritten } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
-import type { LeftRun } from '../../sharing/before-reload'
+import { recordForReload, type LeftRun } from '../../sharing/before-reload'
 import { saveInEntry, savedInEntry } from '../address'
 import { addNotice } from '../cluster-store'
 import { keptBranchesStore } from '../kept-branches-store'
 import type { Stores } from '../new-branch'
-import { openLastRuns, saveLastRuns } from './last-runs'
+import { openLastRuns, saveLastRuns, type LastRuns } from './last-runs'
 import { onHidden } from './on-hidden'
-import { asEarlierRun, isOwn, restoreSandbox, showStored } from './restore-sandbox'
-
-type Store = BranchStore & LastRunsStore
+import { noteOwn, readOwn } from './own-branch'
+import { restoreSandbox, showStored } from './restore-sandbox'
+import { openSandboxStore, type SandboxStore } from './sandbox-store'
 
 export interface SavedSandbox {
-  /** Makes the live branch the own cluster, once the former own branch is stored. */
+  /** Gives the disks to the live branch. */
   followUser(): Promise<void>
 }
 
@@ -40,56 +37,45 @@ export interface SavingOptions {
   readonly signal: AbortSignal
 }
 
+/** The places where a sandbox is saved. */
+interface Saving extends Stores {
+  readonly store: SandboxStore | null
+  readonly lastRuns: LastRuns
+  readonly onWritten: OnWritten
+}
+
 /** Reopens what the sandbox last showed, and saves its run and its branches from now on. It also works without a database. */
 export async function openSavedSandbox(
   stores: Stores,
   options: SavingOptions,
 ): Promise<SavedSandbox> {
   const { cluster, clusterStore } = stores
-  const { name, isReopened, isNew = false, keepsSpeed = false } = options
-  keepOwnName(cluster, name)
-  const store = await openIndexedDbBranches(name).catch(() => null)
+  const { name, isReopened, isNew = false, signal } = options
+  const store = await openSandboxStore(name, cluster.branchDisks).catch(() => null)
   const lastRuns = openLastRuns(name, store)
   const left = isNew ? [] : await lastRuns.read()
   /** The branch in which the user last acted. It becomes the own one a moment later. */
   let actedIn = ''
 
   async function onWritten(deleted: readonly KeptBranch[]): Promise<void> {
-    if (store !== null) await listBranches(store, options.signal)
+    if (store !== null) await listBranches(cluster, store, signal).catch(ignoreStorageError)
     if (deleted.length > 0) addNotice(clusterStore, deletedWords(deleted), 'info')
   }
 
-  /** Keeps the last runs as branches, because the cluster doesn't go on from them. */
-  async function setAside(): Promise<void> {
-    if (store === null) return
-    for (const run of left) {
-      const { id, name, isNamed, length, at, summary } = isOwn(run)
-        ? asEarlierRun(run, ownName(cluster))
-        : run
-      const kept = { id, name, isNamed, length, at, summary }
-      await onWritten(await putBranch(store, kept, run.text))
-    }
-    lastRuns.clear()
-  }
-
-  if (!isReopened) await setAside().catch(ignoreStorageError)
-  else
-    await restoreSandbox(cluster, left, store, keepsSpeed).catch(async (error: unknown) => {
-      addNotice(clusterStore, `Your last run could not be reopened. ${reasonOf(error)}`)
-      await cluster.backToOwn()
-      await setAside().catch(ignoreStorageError)
-    })
-  await onWritten([]).catch(ignoreStorageError)
-  const keeper =
-    store &&
-    keepBranches(cluster, store, {
+  const saving = { ...stores, store, lastRuns, onWritten }
+  await reopen(saving, left, options)
+  const current = isReopened ? recordForReload(cluster) : () => null
+  if (store !== null) {
+    const keeper = keepBranches(cluster, store, {
       isKept: (branch) => isKept(branch, cluster.state().own),
+      hasDisks: ({ id }) => hasDisks(cluster, id),
       onWritten,
     })
-  onHidden(() => void keeper?.flush(), options.signal)
+    onHidden(() => void keeper.flush(), signal)
+    saveFormers({ ...saving, store }, keeper, current)
+  }
   if (isReopened) {
-    cluster.reserve(keptBranchesStore.getState().branches?.map((each) => each.name) ?? [])
-    saveLastRuns(cluster, lastRuns, () => actedIn, options.signal)
+    saveLastRuns(cluster, lastRuns, current, () => actedIn, signal)
     await showEarlierEntry(cluster, store, left)
     addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
   }
@@ -99,21 +85,78 @@ export async function openSavedSandbox(
     // What a visitor tries on the first page stays in its copy.
     if (branches.some(({ id, isWatched }) => id === live && isWatched === true)) return
     actedIn = live
-    if (live === own) return
-    const isStored = (await keeper?.save(own)) ?? true
-    if (!isStored) addNotice(clusterStore, notStoredWords(ownName(cluster)))
-    // The user may have gone on meanwhile.
-    else if (cluster.state().live === live) await cluster.makeOwn()
+    if (live !== own) await cluster.makeOwn()
   }
 
   if (isReopened && left.at(-1)?.isActedIn === true) await followUser()
   return { followUser }
 }
 
+/** Continues the runs that the last page has left. Those that are not continued become stored branches. */
+async function reopen(
+  { cluster, clusterStore, store, lastRuns, onWritten }: Saving,
+  left: readonly LeftRun[],
+  { name, isReopened, keepsSpeed }: SavingOptions,
+): Promise<void> {
+  await onWritten([])
+  const own = await readOwn(cluster, store, left, name)
+  const other = left.find(({ id, isOwn }) => isOwn !== true && id !== own.id)
+  const started = cluster.state().branches.find(({ id }) => id === cluster.state().own)
+  // A first visitor may have been quicker.
+  if (started?.isNamed === false)
+    cluster.label(started.id, { name: own.name, isNamed: own.isNamed })
+  if (isReopened)
+    await restoreSandbox(cluster, { own: own.run, other }, store, keepsSpeed).catch(
+      async (error) => {
+        addNotice(clusterStore, `Your last run could not be reopened. ${reasonOf(error)}`)
+        await cluster.backToOwn()
+      },
+    )
+  const isContinued = cluster.state().own === own.id
+  if (!isContinued && own.id !== null) cluster.discard(own.id)
+  if (store === null) return
+  if (other !== undefined && cluster.state().branches.every(({ id }) => id !== other.id)) {
+    const { text, ...record } = other
+    await saveBranch(store, { record, text, name: other.name ?? 'unnamed' }, onWritten)
+  }
+  if (!(await noteOwn(cluster, store, own, onWritten))) return
+  openStored(storageKeys.branchName).remove(name)
+  if (!isContinued && left.length > 0) lastRuns.clear()
+}
+
+/** Stores the recording of each branch that gives up being the own one. Until then, it keeps its disks. */
+function saveFormers(
+  { cluster, store, onWritten }: Saving & { readonly store: SandboxStore },
+  keeper: BranchKeeper,
+  current: (id: string) => readonly LeftRun[] | null,
+): void {
+  let { own } = cluster.state()
+  cluster.watch(({ own: next, branches }) => {
+    const former = next === own ? undefined : branches.find(({ id }) => id === own)
+    own = next
+    if (former === undefined) return
+    // Reading all events takes a while, and the user may reload at once. The latest ones are at hand.
+    for (const { id, length, at, summary, text } of current(former.id) ?? []) {
+      const record = { id, length, at, summary }
+      void saveBranch(store, { record, text, name: former.name }, onWritten)
+    }
+    void keeper.save(former.id).then(() => onWritten([]))
+  })
+}
+
+function hasDisks({ state, branchDisks }: Debugger, id: string): boolean {
+  return id === state().own || branchDisks?.formers().some(({ branch }) => branch === id) === true
+}
+
 /** The list belongs to the module, so a page that has ended must leave it alone. */
-async function listBranches(store: Store, signal: AbortSignal): Promise<void> {
+async function listBranches(
+  cluster: Debugger,
+  store: SandboxStore,
+  signal: AbortSignal,
+): Promise<void> {
   const branches = await store.list()
-  if (!signal.aborted) keptBranchesStore.setState({ branches, read: store.read })
+  cluster.reserveNames(branches)
+  if (!signal.aborted) keptBranchesStore.setState({ branches, read: store.readContent })
 }
 
 /** The own branch is saved with the last runs. If it is also among the stored ones, it is kept up to date there, because those outlast a new cluster. */
@@ -126,17 +169,13 @@ function isKept({ id, origin, isNamed, isWatched }: Branch, own: string): boolea
 
 function deletedWords(deleted: readonly KeptBranch[]): string {
   const names = deleted.map(({ name }) => `“${name}”`).join(', ')
-  return `The browser keeps ${maxBranches} branches, so it no longer stores ${names}.`
-}
-
-function notStoredWords(name: string): string {
-  return `The browser could not store “${name}”, so that branch keeps the disks, and this one may be lost in a crash.`
+  return `The browser keeps ${maxBranches} branches that you have not named, so it no longer stores ${names}.`
 }
 
 /** The history entries of releases up to 0.4.0 name the branch that the sandbox showed. */
 async function showEarlierEntry(
   cluster: Debugger,
-  store: Store | null,
+  store: SandboxStore | null,
   reopened: readonly LeftRun[] = [],
 ): Promise<void> {
   const { branch, place } = savedInEntry()
@@ -149,23 +188,3 @@ async function showEarlierEntry(
     ignoreStorageError,
   )
 }
-
-function ownName(cluster: Debugger): string {
-  const { branches, own } = cluster.state()
-  return branches.find(({ id }) => id === own)?.name ?? 'main'
-}
-
-/** Gives the own cluster's branch the name that it had on an earlier page, and stores each new one. */
-function keepOwnName(cluster: Debugger, name: string): void {
-  const stored = openStored(storageKeys.branchName)
-  let last = readName(stored.read(name))
-  if (last !== null) cluster.label(cluster.state().own, { name: last })
-  cluster.watch(() => {
-    if (ownName(cluster) === last) return
-    last = ownName(cluster)
-    stored.write(name, last)
-  })
-}
-
-/** The disk may be full. The page then saves less. */
-function ignoreStorageError(): void {}

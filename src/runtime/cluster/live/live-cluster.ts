@@ -6,6 +6,7 @@ import type { ServerSlot, World } from '../../../core/world/world'
 import type { Audit, Cluster, ClusterEvent, RequestResult } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { ClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
+import { ignoreStorageError } from '../reload/live-disks'
 import { headerAfter, newHeader, newRunName } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { loadOnce } from '../task-queue'
@@ -72,7 +73,8 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       await continueFromImage(cluster, image, () => clusterStorage.returnToOwn())
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
-    makeOwn: () => makeOwn(started()),
+    makeOwn: (branch) => makeOwn(started(), branch),
+    branchDisks: clusterStorage.disks ?? undefined,
     async readRecords(name, first, count) {
       const text = await state?.current.run.recorder.ask((worker) =>
         worker.read(name, first, count),
@@ -188,8 +190,8 @@ async function request(cluster: State, asked: Request): Promise<RequestResult> {
   })
 }
 
-/** The former disks are deleted, so the new ones must be whole. */
-async function makeOwn(cluster: State): Promise<void> {
+/** A reload starts from the new disks, so they must be whole. */
+async function makeOwn(cluster: State, branch: string | undefined): Promise<void> {
   const { current } = cluster
   await cluster.settled
   if (cluster.current !== current) throw new RequestError('Another run has begun meanwhile.')
@@ -197,7 +199,10 @@ async function makeOwn(cluster: State): Promise<void> {
     throw new RequestError(
       'The browser could not store the disks of this run, so the earlier ones stay.',
     )
-  await cluster.clusterStorage.makeOwn()
+  const noted = cluster.clusterStorage.makeOwn(branch)
+  // Requests wait, so that no write is acknowledged on disks that a reload would not find.
+  cluster.settled = noted.catch(ignoreStorageError)
+  await noted
 }
 
 /** A server that is starting has no hash yet, so it is awaited. If the run is replaced meanwhile, the next one is verified. */

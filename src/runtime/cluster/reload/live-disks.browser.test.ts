@@ -7,7 +7,7 @@ import { createIndexedDbNote, noteName } from '../../adapters/note-indexeddb'
 import { createIndexedDbSpill } from '../../adapters/spill-indexeddb'
 import { term } from '../../../core/raft/index'
 import { openLiveDisks, type LiveDisks } from './live-disks'
-import { clusterFromSettings, defaultSettings, type LiveNote } from './settings'
+import { clusterFromSettings, defaultSettings } from './settings'
 
 let cluster = ''
 let opened: LiveDisks[] = []
@@ -99,7 +99,7 @@ describe('the disks of a live cluster', () => {
     expect(found.own()).toEqual(living(own))
     await found.sweep()
     expect(await written()).toEqual([own])
-    expect(await note()).toEqual({ living: living(own), disks: [own] })
+    expect(await note()).toMatchObject({ living: living(own), disks: [own] })
   })
 
   it('are the next where a page is killed before those of before are deleted', async () => {
@@ -107,7 +107,7 @@ describe('the disks of a live cluster', () => {
     const next = `${cluster}/a`
     await write(cluster)
     await write(next)
-    await saveNote({ living: living(next), disks: [cluster, next] } satisfies LiveNote)
+    await saveNote({ living: living(next), disks: [cluster, next] })
     kill()
 
     const found = await open()
@@ -115,6 +115,27 @@ describe('the disks of a live cluster', () => {
     expect(await written()).toEqual([cluster, next])
     await found.sweep()
     expect(await written()).toEqual([next])
+  })
+
+  it('of a former own branch stay until they are deleted, or the branch has new ones', async () => {
+    const disks = await openNew()
+    const [a, b, c] = [`${cluster}/a`, `${cluster}/b`, `${cluster}/c`] as const
+    await write(cluster)
+    await disks.setOwnBranch('first')
+    for (const run of [a, b]) await write(run)
+    await disks.handOver(living(cluster), living(a), 'second')
+    await disks.handOver(living(a), living(b), 'third')
+    kill()
+
+    const found = await open()
+    await found.sweep()
+    await found.makeRoomFor(b)
+    expect([found.ownBranch(), await written()]).toEqual(['third', [cluster, a, b]])
+    await write(c)
+    await found.handOver(living(b), living(c), 'first')
+    await found.deleteFormer('second')
+    expect(found.formers()).toMatchObject([{ branch: 'third', cluster: living(b) }])
+    await expect.poll(written).toEqual([b, c])
   })
 
   it('do not go while a run that began on this page is not noted yet', async () => {
@@ -134,11 +155,11 @@ describe('the disks of a live cluster', () => {
       await write(run)
     }
     await write(cluster)
-    await saveNote({ living: living(a), disks: [cluster, a, b] } satisfies LiveNote)
+    await saveNote({ living: living(a), disks: [cluster, a, b] })
     kill()
     await inAnOldBrowser(async () => (await open()).sweep())
     expect(await written()).toEqual([a])
-    expect(await note()).toEqual({ living: living(a), disks: [a] })
+    expect(await note()).toMatchObject({ living: living(a), disks: [a] })
   })
 
   it('of other clusters are left alone, and so is what is no disk of a server', async () => {

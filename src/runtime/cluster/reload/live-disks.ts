@@ -7,11 +7,14 @@ import {
 } from '../../adapters/disk/database-indexeddb'
 import { createIndexedDbNote, type NoteStore } from '../../adapters/note-indexeddb'
 import { serverNames } from '../../../core/world/bounds'
+import { branchDisksIn, formersAfter, type BranchDisks } from './branch-disks'
+import { createNoteWriter } from './note-writer'
 import { readNote, type StoredCluster, type LiveNote } from './settings'
 
 /**
  * Keeps track of which databases of a cluster must stay: those of the user's own cluster, which a
- * reload brings back, and those of a run that has replaced it on the page, as long as that runs.
+ * reload brings back, those of former own branches that are not stored yet, and those of a run
+ * that has replaced the own cluster on the page, as long as that runs.
  * The page must hold the cluster's lock.
  *
  * A page may be killed at any moment, so the order of writes matters. A run's databases are listed
@@ -19,20 +22,22 @@ import { readNote, type StoredCluster, type LiveNote } from './settings'
  * of the old one are deleted, so that the note always names databases that exist. Only the own
  * cluster's servers write to its databases.
  */
-export interface LiveDisks {
+export interface LiveDisks extends BranchDisks {
   /** What a reload brings back; null if it is what the settings say. */
   own(): StoredCluster | null
   /** Lists databases that are about to be created under this name. */
   announce(disks: string): void
-  /** Resolves once a reload would bring this cluster back. */
-  keep(own: StoredCluster): Promise<void>
+  /** Resolves once a reload would bring this cluster back. It stays in its branch, unless another is given. */
+  keep(own: StoredCluster, branch?: string): Promise<void>
+  /** Like `keep`, for a run that takes the place of `former`. If that was another branch, its disks stay. */
+  handOver(former: StoredCluster, own: StoredCluster, branch: string | null): Promise<void>
   /** Deletes the databases of runs that were left. */
   remove(left: readonly string[]): Promise<void>
   /** Deletes the databases of runs that earlier pages left behind. */
   sweep(): Promise<void>
   /**
-   * Deletes all other databases and the recorder's spilled records, because the own cluster is
-   * being replaced.
+   * Deletes the recorder's spilled records and all other databases but those of former branches,
+   * because the own cluster is being replaced.
    */
   makeRoomFor(disks: string): Promise<void>
   close(): void
@@ -59,23 +64,18 @@ function createLiveDisks(
   found: LiveNote | null,
   maySweep: boolean,
 ): LiveDisks {
-  let note: LiveNote = found ?? { living: null, disks: [cluster] }
+  const first = found ?? { living: null, branch: null, formers: [], disks: [cluster] }
+  const note = createNoteWriter(store, first)
   /** The databases that this page has created. */
   const announced = new Set<string>()
-
-  function change(changed: Partial<LiveNote>): Promise<void> {
-    note = { ...note, ...changed }
-    return store.save(note)
-  }
-
-  function ownName(): string {
-    return note.living?.disks ?? cluster
-  }
+  const formerNames = () => note.read().formers.map((former) => former.cluster.disks)
+  /** The names of the databases that a sweep leaves alone. */
+  const neededNames = () => [note.read().living?.disks ?? cluster, ...formerNames(), ...announced]
 
   async function remove(old: readonly string[]): Promise<void> {
     if (old.length === 0) return
     await Promise.all(old.map((disks) => deleteDatabases(disks, serverNames)))
-    await change({ disks: note.disks.filter((disks) => !old.includes(disks)) })
+    await note.list(note.read().disks.filter((disks) => !old.includes(disks)))
   }
 
   /** Whether a database belongs to a run of this cluster that an earlier page left behind. */
@@ -83,33 +83,32 @@ function createLiveDisks(
     const isServer = name.startsWith(databaseName(cluster, '')) && /\/S[1-9]$/.test(name)
     if (!isServer) return false
     const isOf = (disks: string) => serverNames.some((id) => databaseName(disks, id) === name)
-    return !isOf(ownName()) && ![...announced].some(isOf)
+    return !neededNames().some(isOf)
   }
 
   return {
-    own: () => note.living,
+    ...branchDisksIn(note, remove),
+    own: () => note.read().living,
     announce(disks) {
       announced.add(disks)
-      change({ disks: [...note.disks, disks] }).catch(ignoreStorageError)
+      note.list([...note.read().disks, disks]).catch(ignoreStorageError)
     },
-    async keep(own) {
-      const before = note.living
-      try {
-        await change({ living: own })
-      } catch (error) {
-        if (note.living === own) note = { ...note, living: before }
-        throw error
-      }
+    keep: (own, branch) => note.change({ living: own, branch: branch ?? note.read().branch }),
+    async handOver(former, own, branch) {
+      const before = [former.disks, ...formerNames()]
+      await note.change({ living: own, branch, formers: formersAfter(note.read(), former, branch) })
+      remove(before.filter((disks) => !formerNames().includes(disks))).catch(ignoreStorageError)
     },
     remove,
     async sweep() {
       if (!maySweep) return
       const names = await databaseNames()
       if (names !== null) await deleteNamed(names.filter(isLeft))
-      await remove(note.disks.filter((disks) => disks !== ownName() && !announced.has(disks)))
+      await remove(note.read().disks.filter((disks) => !neededNames().includes(disks)))
     },
     async makeRoomFor(disks) {
-      const old = note.disks.filter((each) => each !== disks)
+      const spared = [disks, ...formerNames()]
+      const old = note.read().disks.filter((each) => !spared.includes(each))
       await Promise.all(old.map((each) => deleteDatabases(each, serverNames)))
       await deleteNamed([spillName(cluster)])
     },
@@ -136,6 +135,11 @@ export function temporaryDisks(own: LiveDisks, first: StoredCluster): LiveDisks 
       own.announce(disks)
     },
     keep: () => Promise.resolve(),
+    handOver: async (former) => void remove([former.disks]).catch(ignoreStorageError),
+    ownBranch: () => null,
+    setOwnBranch: () => Promise.resolve(),
+    formers: () => [],
+    deleteFormer: () => Promise.resolve(),
     remove,
     sweep: () => Promise.resolve(),
     makeRoomFor: () => Promise.resolve(),

@@ -42,8 +42,12 @@ const wholeOptions = v.pipe(
 const configured = { options: wholeOptions, rules: v.pipe(clusterRules, v.transform(rulesOf)) }
 const settingsSchema = v.object({ ...clusterSettings.entries, ...configured })
 const ids = v.pipe(part.servers, v.mapItems(serverId))
+const storedCluster = v.object({ disks: v.string(), servers: ids, spares: ids, ...configured })
+const formerDisks = v.object({ branch: v.string(), leftAt: v.number(), cluster: storedCluster })
 const noteSchema = v.object({
-  living: v.nullable(v.object({ disks: v.string(), servers: ids, spares: ids, ...configured })),
+  living: v.nullable(storedCluster),
+  branch: v.nullish(v.string(), null),
+  formers: v.optional(v.array(formerDisks), []),
   disks: v.array(v.string()),
 })
 
@@ -94,10 +98,21 @@ export interface StoredCluster {
   readonly rules: Rules
 }
 
+/** The disks of a branch that was the own one. They stay until its recording is stored. */
+export interface FormerDisks {
+  readonly branch: string
+  /** When another branch became the own one, in milliseconds since 1970. */
+  readonly leftAt: number
+  readonly cluster: StoredCluster
+}
+
 /** Everything that is stored about a cluster besides its servers' databases. */
 export interface LiveNote {
   /** The user's own cluster, which a reload brings back; null while it is as the settings say. */
   readonly living: StoredCluster | null
+  /** The id of the own cluster's branch, once a page has noted it. */
+  readonly branch: string | null
+  readonly formers: readonly FormerDisks[]
   /** The names under which databases may exist, oldest first. */
   readonly disks: readonly string[]
 }

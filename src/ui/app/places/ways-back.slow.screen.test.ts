@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
-import { maxBranches } from '../../../playground/debug/branches/kept-branches'
+import { maxBranches } from '../../../playground/debug/branches/put-branch'
 import { savedInEntry } from '../../../playground/store/address'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
@@ -120,7 +120,7 @@ it('says which “what if” has to go for a new one', async () => {
   await takeOver(app, 20)
   await follow(app, '#/sandbox')
   await sees(
-    'The browser keeps 20 “what ifs”, so it no longer stores the one of 1 Jan 2020, 09:30.',
+    'The browser keeps 20 “what ifs” that you have not named, so it no longer stores the one of 1 Jan 2020, 09:30.',
   )
 })
 

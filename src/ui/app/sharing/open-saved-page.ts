@@ -1,5 +1,4 @@
 import { RequestError } from '../../../core/lib/request-error'
-import { withFreeNames } from '../../../playground/debug/branches/free-names'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { openRunText } from '../../../playground/sharing/share-run'
 import { addNotice } from '../../../playground/store/cluster-store'
@@ -43,8 +42,7 @@ export async function openWhatIf(link: string, stores: Stores): Promise<Page> {
 
 /** Lists the branches that the user has left on this page under Branches again. */
 async function addRelatives(cluster: Debugger, relatives: readonly SavedRun[]): Promise<void> {
-  const names = cluster.state().branches.map(({ name }) => name)
-  for (const relative of withFreeNames(names, relatives))
+  for (const relative of relatives)
     if (cluster.state().isClosed !== true) await addSaved(cluster, relative, relative.text)
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { keptRun } from '../../../playground/debug/branches/branch-file'
-import { maxBranches } from '../../../playground/debug/branches/kept-branches'
+import { maxBranches } from '../../../playground/debug/branches/put-branch'
 import { demos, type Demo } from '../../../playground/demos/demos'
 import { recordDemo } from '../../../playground/demos/record-demo'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
@@ -50,12 +50,14 @@ async function stored(shelf: Shelf = 'branches'): Promise<Stored> {
   await allWritten()
   const database = await resultOf(indexedDB.open(databaseName(savedName, shelf)))
   const table = (name: string) => database.transaction(name).objectStore(name)
-  const rows: { name: string }[] = await resultOf(table('branches').getAll())
+  const rows: { id: string; name?: string }[] = await resultOf(table('branches').getAll())
+  const given: { id: string; name: string }[] = await resultOf(table('names').getAll())
   const keys = await resultOf(table('recordings').getAllKeys())
   const texts = await resultOf(table('recordings').getAll())
   database.close()
   const recordings = Object.fromEntries(keys.map((key, i) => [key, texts[i]]))
-  return { names: rows.map(({ name }) => name).toSorted(), recordings }
+  const names = rows.map(({ id, name = '' }) => given.find((each) => each.id === id)?.name ?? name)
+  return { names: names.toSorted(), recordings }
 }
 
 function resultOf<T>(request: IDBRequest<T>): Promise<T> {
@@ -90,7 +92,7 @@ function leftBy(forks: number): readonly string[] {
 async function fillPlaces(): Promise<void> {
   const app = await visit()
   app.cluster.rename(app.cluster.state().live, 'my lecture')
-  await fork(app, maxBranches)
+  await fork(app, maxBranches + 1)
   await leave(app)
 }
 
@@ -129,7 +131,7 @@ describe('the sandbox’s database stays as it was', () => {
     const app = await visit()
     const before = await stored()
     const [{ id }, states] = [shown(app), raftStatesOf(app)]
-    expect(before.names).toHaveLength(maxBranches)
+    expect(before.names).toHaveLength(maxBranches + 1)
     expect(before.names).toContain('my lecture')
     for (let i = 0; i < 2; i++) await watch(app)
     expect(app.cluster).not.toBe(app.places.sandbox.cluster)
@@ -150,7 +152,7 @@ describe('the sandbox’s database stays as it was', () => {
     await app.cluster.request(crash)
     const { names, recordings } = await stored()
     expect([names, Object.keys(recordings)]).toEqual([[], ['last runs']])
-    expect(JSON.parse(recordings['last runs'] ?? '')).toMatchObject([{ name: 'main', isOwn: true }])
+    expect(JSON.parse(recordings['last runs'] ?? '')).toMatchObject([{ id: own, isOwn: true }])
     expect(app.cluster.state().own).toBe(own)
   })
 })
@@ -205,11 +207,11 @@ describe('the sandbox’s stored branches', () => {
     const app = await visit()
     await fork(app, 1)
     const { names } = await stored()
-    expect(names).toHaveLength(maxBranches)
+    expect(names).toHaveLength(maxBranches + 1)
     expect(names).toContain('my lecture')
     expect(names).not.toContain('fork 1')
     expect(noticesOf(app)).toContain(
-      'The browser keeps 20 branches, so it no longer stores “fork 1”.',
+      'The browser keeps 20 branches that you have not named, so it no longer stores “fork 1”.',
     )
   })
 
@@ -259,7 +261,7 @@ describe('demos that an earlier release has stored', () => {
     await openStoredBranch(app, 'A write (10)')
     expect(shown(app).length).toBe((await recordDemo(write)).run.records.length)
     await app.press('Back to my run')
-    await fork(app, maxBranches - 1)
-    expect((await stored()).names).toEqual([...leftBy(maxBranches - 1), 'my demo'].toSorted())
+    await fork(app, maxBranches)
+    expect((await stored()).names).toEqual([...leftBy(maxBranches), 'my demo'].toSorted())
   })
 })

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 
 import { useStore } from 'zustand'
 import { count } from '../../../core/explain/words'
-import { maxBranches } from '../../../playground/debug/branches/kept-branches'
+import { maxBranches } from '../../../playground/debug/branches/put-branch'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
 import { hasOwnRun } from '../../../route'
 import { ActionButton } from '../../actions/ActionButton'
@@ -71,7 +71,8 @@ export function BranchesSection() {
           <p className="kicker">
             “Your run” is the branch in which you last acted. If you go back in time and act there,
             a new branch splits off, and the old one stays here.
-            {kept !== null && ` The browser keeps ${maxBranches} of them, named ones first.`}
+            {kept !== null &&
+              ` The browser keeps all that you have named, and the last ${maxBranches} others.`}
           </p>
         )}
       </Section>

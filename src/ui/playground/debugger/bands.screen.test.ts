@@ -88,15 +88,15 @@ describe('the panel of branches', () => {
     const { shown: id } = app.debugStore.getState()
     const branches = [
       { id, name: 'main', length: 6, at: 0 },
-      { id: 'old', name: 'main', length: 1200, at: 0 },
+      { id: 'old', name: 'fork 1', length: 1200, at: 0 },
     ]
     keptBranchesStore.setState({ branches })
-    await sees('The browser keeps 20 of them, named ones first.')
-    await app.press(/^main \(2\) \d+ (Jan 1970|Dec 1969) Stored at an earlier visit\.$/u)
+    await sees('The browser keeps all that you have named, and the last 20 others.')
+    await app.press(/^fork 1 \d+ (Jan 1970|Dec 1969) Stored at an earlier visit\.$/u)
     await app.press('Show end')
     await becomes(
       () => app.clusterStore.getState().notices.map(({ text }) => text),
-      ['main (2) is no longer stored.'],
+      ['fork 1 is no longer stored.'],
     )
   })
 

@@ -48,8 +48,8 @@ function missing(cluster: Debugger, ids: readonly (string | null)[]): readonly K
 async function load(cluster: Debugger, ids: readonly (string | null)[]): Promise<void> {
   const { addSaved } = await import('../../../playground/store/saved/open-saved')
   for (const kept of missing(cluster, ids)) {
-    const text = await keptBranchesStore.getState().read(kept.id)
-    if (text === null) throw new RequestError(`${kept.name} is no longer stored.`)
-    await addSaved(cluster, kept, text)
+    const content = await keptBranchesStore.getState().read(kept.id)
+    if (content === null) throw new RequestError(`${kept.name} is no longer stored.`)
+    await addSaved(cluster, kept, content)
   }
 }

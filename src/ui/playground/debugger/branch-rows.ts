@@ -1,7 +1,6 @@
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { summaryOf } from '../../../playground/debug/branches/summarize-branch'
 import { keptSummary } from '../../../playground/debug/branches/earlier-releases'
-import { withFreeNames } from '../../../playground/debug/branches/free-names'
 import type { Branch, DebugState } from '../../../playground/debug/debugger'
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import type { Beginning, BranchSummary } from '../../../runtime/adapters/branch-summary'
@@ -22,15 +21,12 @@ export function branchRows(state: DebugState, kept: readonly KeptBranch[]): read
   return [...loaded.toReversed(), ...stored].toSorted((a, b) => b.beginning.at - a.beginning.at)
 }
 
-/** The stored branches that the page has not loaded, under the names of their rows. */
+/** The stored branches that the page has not loaded. */
 export function notLoaded(
   { branches }: DebugState,
   kept: readonly KeptBranch[],
 ): readonly KeptBranch[] {
-  return withFreeNames(
-    branches.map(({ name }) => name),
-    kept.filter((each) => !branches.some(({ id }) => id === each.id)),
-  )
+  return kept.filter((each) => !branches.some(({ id }) => id === each.id))
 }
 
 const beginningSentences: Readonly<Record<Beginning['type'], string>> = {

@@ -1,0 +1,57 @@
+import {
+  openIndexedDbBranches,
+  withName,
+  type BranchStore,
+  type KeptBranch,
+  type LastRunsStore,
+} from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchDisks } from '../../../runtime/cluster/reload/branch-disks'
+import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
+import type { FormerDisks } from '../../../runtime/cluster/reload/settings'
+import type { SavedContent } from './open-saved'
+
+/**
+ * The sandbox's stored branches. A former own branch is among them from the moment that it is left, because it keeps its
+ * disks. They are deleted once a recording is stored that was taken after that moment.
+ */
+export interface SandboxStore extends BranchStore, LastRunsStore {
+  /** The newest that is kept of a branch, or null. */
+  readContent(id: string): Promise<SavedContent | null>
+}
+
+/** Rejects if the browser provides no database. */
+export async function openSandboxStore(
+  name: string,
+  disks: BranchDisks | undefined,
+): Promise<SandboxStore> {
+  const store = await openIndexedDbBranches(name)
+  const formerOf = (id: string) => disks?.formers().find(({ branch }) => branch === id)
+
+  async function listed({ branch: id, leftAt }: FormerDisks): Promise<KeptBranch> {
+    return withName({ id, length: 0, at: leftAt }, await store.readName(id))
+  }
+
+  return {
+    ...store,
+    async list() {
+      const formers = disks?.formers() ?? []
+      const recorded = await store.list()
+      const others = formers.filter(({ branch }) => recorded.every(({ id }) => id !== branch))
+      const all = [...recorded, ...(await Promise.all(others.map(listed)))]
+      return all.toSorted((a, b) => b.at - a.at)
+    },
+    async put(record, text, deleted) {
+      await store.put(record, text, deleted)
+      const isWhole = record.at >= (formerOf(record.id)?.leftAt ?? Infinity)
+      for (const id of isWhole ? [record.id, ...deleted] : deleted)
+        disks?.deleteFormer(id).catch(ignoreStorageError)
+    },
+    async readContent(id) {
+      const former = formerOf(id)
+      const recorded = (await store.list()).find((each) => each.id === id)
+      if (former === undefined || (recorded?.at ?? 0) >= former.leftAt) return store.read(id)
+      const { runFromDisks } = await import('../../../runtime/cluster/reload/former-run')
+      return runFromDisks(former)
+    },
+  }
+}
