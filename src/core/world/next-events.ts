@@ -12,8 +12,8 @@ export interface NextEvent {
   /** Stays the same for the same event in the following worlds. */
   readonly id: string
   /**
-   * `server` means that the server is down, frozen or has failed, and does nothing until the user changes
-   * that.
+   * `server` means that the server is starting, or that it is down, frozen or has failed, and does nothing until
+   * the user changes that.
    */
   readonly kind: 'write' | 'message' | 'timer' | 'client' | 'server'
   /** The server or client that would take the next step. */
@@ -99,7 +99,10 @@ function lossOf(flying: InFlight, world: World): string | null {
   const { from, to } = flying
   const loss = lossIn(world, flying)
   if (loss === 'cut') return `the link from ${from} to ${to} is cut`
-  if (loss === 'down') return `${to} has crashed`
+  if (loss === 'down') {
+    const isStarting = isServer(to) && world.servers[to]?.status === 'starting'
+    return `${to} ${isStarting ? 'is still starting' : 'has crashed'}`
+  }
   return loss && `the next message to ${to} is dropped`
 }
 
@@ -152,9 +155,11 @@ function restOf({ id, server, status, failure }: ServerSlot, { at }: World): rea
   }
   if (status === 'frozen') return blockedUntil({ type: 'thaw', server: id }, frozenSentence(id))
   if (server !== null) return []
+  const restart: Request = { type: 'restart', server: id }
+  if (status === 'starting') return blockedUntil(restart, `${id} is starting.`)
   const why =
     status === 'refused' ? `does not start: ${failure}` : 'has crashed: no timer, no inbox.'
-  return blockedUntil({ type: 'restart', server: id }, `${id} ${why}`)
+  return blockedUntil(restart, `${id} ${why}`)
 }
 
 function failedSentence(id: ServerSlot['id'], failure: string): string {

@@ -82,11 +82,7 @@ interface NextListProps {
 
 function NextList({ world, isPast, perform }: NextListProps) {
   const { viewStore } = useStores()
-  // An automatic write completes with the event that began it, and is no choice.
-  const all = useMemo(
-    () => nextEvents(world).filter(({ kind }) => kind !== 'write' || world.disk === 'hand'),
-    [world],
-  )
+  const all = useMemo(() => nextEvents(world), [world])
   const [isLostShown, setLostShown] = useState(false)
   const lost = all.filter(({ flying }) => flying !== null && isDead(flying, world))
   const others = all.filter((choice) => !lost.includes(choice))
@@ -110,13 +106,7 @@ function NextList({ world, isPast, perform }: NextListProps) {
   return (
     <>
       {/* Always one line, so that going back doesn't move the buttons below. */}
-      <p className={`kicker ${styles.line}`}>
-        {next === null
-          ? 'Nothing happens until you do something.'
-          : isPast
-            ? 'Acting here starts a new branch.'
-            : 'The first event happens next.'}
-      </p>
+      <p className={`kicker ${styles.line}`}>{outlook(world, next, isPast)}</p>
       <ol ref={list} className={styles.list} aria-label="Next events">
         {choices.slice(0, most).map((choice) => (
           <NextRow
@@ -141,6 +131,15 @@ function NextList({ world, isPast, perform }: NextListProps) {
       </div>
     </>
   )
+}
+
+function outlook({ servers }: World, next: NextEvent | null, isPast: boolean): string {
+  if (next !== null)
+    return isPast ? 'Acting here starts a new branch.' : 'The first event happens next.'
+  const isStarting = Object.values(servers).some(({ status }) => status === 'starting')
+  return isStarting
+    ? 'The servers are reading their disks.'
+    : 'Nothing happens until you do something.'
 }
 
 interface LostToggleProps {

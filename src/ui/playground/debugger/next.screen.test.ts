@@ -97,6 +97,24 @@ describe('what can happen next', () => {
     expect(world()?.servers[s1]?.disk.currentTerm).toBe(0)
   })
 
+  it('is a candidate’s write at a breakpoint, and after that its requests', async () => {
+    await stores.cluster.runUntil({ type: 'role', server: null, role: 'leader' })
+    await stores.cluster.runBackUntil({ type: 'role', server: serverId('S2'), role: 'candidate' })
+    await waitFor(() => expect(opened()[0]).toMatch(/^S2’s write completes, now, the next step$/u))
+    press('Complete')
+    await waitFor(() => expect(names().filter(isVote)).toHaveLength(2))
+    press('RequestVote, S2 to S3')
+    await waitFor(() => expect(actions()).toContain('Drop'))
+  })
+
+  it('says at event 0 that the servers are starting', async () => {
+    await stores.cluster.goTo(0)
+    await waitFor(() =>
+      expect(names()).toEqual(['S1 is starting', 'S2 is starting', 'S3 is starting']),
+    )
+    await seesTexts('section > p', ['The servers are reading their disks.'])
+  })
+
   it('folds messages to a crashed server away, and never takes one for the next step', async () => {
     await campaign()
     for (const id of ['S2', 'S3'])
