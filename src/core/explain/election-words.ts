@@ -70,6 +70,9 @@ function becameFollower({ term, because, from, wasRole }: DecisionOf<'becameFoll
       if (wasRole === 'follower') {
         return phrase(`follows ${from}, the leader of term ${term}`, '§5.2')
       }
+      // Only a switched-off rule or a damaged disk gives a term two leaders.
+      if (wasRole === 'leader')
+        return phrase(`steps down as leader: ${from} leads term ${term} too`, '§5.2')
       return wasRole === 'preCandidate'
         ? phrase(`stops asking for votes: ${from} leads term ${term}`, '§5.2')
         : phrase(`gives up its candidacy: ${from} leads term ${term}`, '§5.2')

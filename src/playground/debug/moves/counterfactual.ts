@@ -42,14 +42,13 @@ interface Run {
   readonly spared: MessageId[]
 }
 
-/** No more events than this happen by themselves between two real ones, so that a replay always ends. */
-const maxOwnEvents = 20_000
-
 /**
  * The run that follows `before` if some events of `steps` are left out. It repeats the others, and goes on until `end`.
  *
  * Unlike in `replayWithout`, what only this run has also happens when it is due: a leader that has not crashed sends
  * heartbeats. What both runs have keeps its recorded moment, so that chance changes as little as possible.
+ *
+ * A stretch that the recording has left out is simulated, however long it is, so the caller must limit the events.
  */
 export function* runWithout(
   before: World,
@@ -82,7 +81,7 @@ export function* runWithout(
     const records = isGap ? [] : repeatRecord({ step: repeated, world: run.world, at, skip })
     if (!omitted.includes(event))
       for (const each of records) yield { ...add(run, each), realEvent: event }
-    else if (record.type === 'discard') spareMessage(run, records)
+    else for (const own of spareMessage(run, records)) yield { ...own, realEvent: event }
     real = applied.world
   }
   // What the real run has left overdue for long, the user has held back. A little late is only a busy thread.
@@ -107,7 +106,7 @@ function* ownEvents(
     shared ??= new Set(nextEvents(real).map(keyOf))
     return shared.has(keyOf(event))
   }
-  for (let i = 0; i < maxOwnEvents; i++) {
+  for (;;) {
     for (const slot of Object.values(run.world.servers)) {
       const crash = crashAfterFailure(slot, real, run.world.at)
       if (crash !== null) yield add(run, crash)
@@ -130,11 +129,14 @@ function add(run: Run, record: WorldRecord): RecordedStep {
   return step
 }
 
-/** A link that drops its next message counts this one, but it flies on. */
-function spareMessage(run: Run, discards: readonly WorldRecord[]): void {
-  const { inFlight } = run.world
-  for (const each of discards) run.spared.push(...add(run, each).applied.taken.map(({ id }) => id))
-  run.world = { ...run.world, inFlight }
+/** A message whose drop is left out flies on. A link that drops its next message counts this one all the same. */
+function* spareMessage(run: Run, omitted: readonly WorldRecord[]): Generator<RecordedStep, void> {
+  for (const record of omitted) {
+    if (record.type !== 'discard') continue
+    run.spared.push(record.message)
+    const { links } = recordedStep(run.world, record).applied.world
+    if (links !== run.world.links) yield add(run, { type: 'links', links, at: record.at })
+  }
 }
 
 /** If the user delivers messages before they are due, a message that is not dropped arrives early too. */

@@ -27,6 +27,10 @@ export function createTravel(context: DebuggerContext): Travel {
 
   function backToPresent(): void {
     going++
+    const { moment, stop } = context.state()
+    // The user leaves the hit behind. Only a step that was asked for ends a few events after its hit.
+    const isLeft = moment !== null && stop !== null && stop.interruptsPlay !== false
+    if (isLeft && stop.event < tree.last(context.live).count) context.change({ stop: null })
     context.show(null)
   }
 

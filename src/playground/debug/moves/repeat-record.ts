@@ -5,7 +5,7 @@ import { digest } from '../../../core/lib/digest'
 import { entries, get } from '../../../core/lib/persistent-map'
 import type { Micros, Timer } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
-import { isServer } from '../../../core/server/links'
+import { isServer, ruleOf, type LinkRules } from '../../../core/server/links'
 import { lossIn } from '../../../core/world/next-events'
 import type { MessageId } from '../../../core/server/messages'
 import { ownTime } from '../../../core/server/own-clock'
@@ -29,7 +29,7 @@ import type { Request } from '../../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../../core/world/world'
 import { diskFull } from '../../../runtime/adapters/disk/storage-faulty'
 import { leftBy } from '../../../runtime/cluster/host-start'
-import { changeLinks, isLinkRequest } from '../../../runtime/cluster/links-change'
+import { changeLinks, isLinkRequest, type LinkRequest } from '../../../runtime/cluster/links-change'
 import { requestsIn } from '../../../runtime/scenario/from-run/requests-in'
 
 /** An event of one run, about to happen in another. */
@@ -78,7 +78,10 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
       const changes = requestsIn(step, before).filter(isLinkRequest)
       const links = isSame(before.links, world.links)
         ? record.links
-        : changes.reduce(changeLinks, world.links)
+        : changes.reduce(
+            (now, each) => changeLinks(now, ownChange(each, before.links, now)),
+            world.links,
+          )
       return [{ ...record, links: { ...links, version: record.links.version }, at }]
     }
     case 'options': {
@@ -97,6 +100,19 @@ export function repeatRecord(again: Repetition): readonly WorldRecord[] {
     default:
       return unreachable(record)
   }
+}
+
+/** A request has a link's whole rule. Only what it has changed is repeated, or a new delay would bring back an old loss. */
+function ownChange(request: LinkRequest, before: LinkRules, now: LinkRules): LinkRequest {
+  if (request.type !== 'link' || request.rule === null) return request
+  const { which, rule } = request
+  const ruleIn = (links: LinkRules) =>
+    which.type === 'one' ? ruleOf(links, which.from, which.to) : links[which.type]
+  const changed = changedFields(ruleIn(before), rule)
+  // Both ends of a delay go together, so that they stay in order.
+  const { delayMinMs, delayMaxMs } =
+    'delayMinMs' in changed || 'delayMaxMs' in changed ? rule : ruleIn(now)
+  return { ...request, rule: { ...ruleIn(now), ...changed, delayMinMs, delayMaxMs } }
 }
 
 function repeatGap({ step, world, at, skip }: Repetition, gap: SkipRecord): readonly WorldRecord[] {
@@ -123,9 +139,9 @@ function repeatHandling(
   const message = flying.id
   if (record.type === 'duplicate')
     return [{ ...record, message, copy: copyOf(message, record.copy), at }]
-  const isLoss = record.type === 'discard' && ['cut', 'down'].includes(record.reason)
-  if (isLoss && lossIn(before, flying) !== null && lossIn(world, flying) === null)
-    return deliver(again, flying)
+  const loss = record.type === 'discard' ? lossIn(before, flying) : null
+  const isLoss = record.type === 'discard' && ['cut', 'down', loss].includes(record.reason)
+  if (isLoss && loss !== null && lossIn(world, flying) === null) return deliver(again, flying)
   return [{ ...record, message, at }]
 }
 

@@ -1,4 +1,5 @@
 import { describeStep } from '../../../core/explain/sentences'
+import { grouped } from '../../../core/explain/words'
 import type { WorldRecord } from '../../../core/world/record'
 import type { ReplayedStep } from '../../../core/world/replay'
 import type { Request } from '../../../core/world/request'
@@ -9,27 +10,28 @@ import type { Timeline } from '../../story/timeline/timeline-data'
 import { runWithout } from './counterfactual'
 import type { Replayed, ReplayOrders } from './replay-without'
 import { requestWords } from './request-words'
+import { isTimeoutByHand, type WholeAct } from './whole-act'
 
-/** A stretch that the recording has left out is simulated, which takes too long beyond this many microseconds. */
-const maxGap = 20_000_000
+/** A replay ends once it has this many more events than the recording, which may have left out hours. */
+const maxAddedEvents = 50_000
 
-/** Whether `replayWithoutFault` can leave out this event. A drop has no records for the message that flies on. */
-export function isReplayableFault({ left, later }: ReplayOrders, { plot }: Timeline): boolean {
-  const hasLongGap = later.some(
-    ({ record }, i) =>
-      record.type === 'skip' && record.at - (later[i - 1] ?? left).applied.world.at > maxGap,
-  )
-  const isFault = factsAt(plot, left.event).some(isIntervention)
-  return isFault && left.record.type !== 'discard' && !hasLongGap
+/** Whether an event is one that Why may leave out: a fault, another act but a command, or a timeout by hand. */
+export function isReplayedByWhy(event: number, { plot }: Timeline): boolean {
+  return factsAt(plot, event).some((fact) => isIntervention(fact) || isTimeoutByHand(fact))
 }
 
-/** Like `replayWithout`, but it is the run by which Why proves a cause. Its report counts only the user's acts. */
+/**
+ * Like `replayWithout`, but it is the run by which Why proves a cause. `left` is the act's first event. The report counts
+ * only the user's acts.
+ */
 export function* replayWithoutFault(
   { left, later, before, isStopped }: ReplayOrders,
+  { events: omitted, title }: WholeAct,
   { plot }: Timeline,
 ): Generator<number, Replayed> {
   // A crash after a failed write is no act of the user.
   const isAct = (event: number) =>
+    !omitted.includes(event) &&
     factsAt(plot, event).some((fact) => (fact.type === 'crash' ? isIntervention(fact) : fact.isAct))
   const skipped = new Map<number, string>()
   function onSkip(step: ReplayedStep, why: string, part?: Request): void {
@@ -40,10 +42,14 @@ export function* replayWithoutFault(
   const end = (later.at(-1) ?? left).applied.world.at
   const records: WorldRecord[] = []
   let [world, reached] = [before, Infinity]
-  for (const step of runWithout(before, [left, ...later], [left.event], end, onSkip)) {
-    if (isStopped()) {
-      reached = step.realEvent
-      skipped.set(reached, `Stopped by you before event ${reached}.`)
+  for (const step of runWithout(before, [left, ...later], omitted, end, onSkip)) {
+    const isTooLong = step.event - step.realEvent > maxAddedEvents
+    if (isTooLong || isStopped()) {
+      reached = isTooLong ? step.realEvent + 1 : step.realEvent
+      const why = isTooLong
+        ? `Stopped after ${grouped(maxAddedEvents)} new events,`
+        : 'Stopped by you'
+      skipped.set(reached, `${why} before event ${reached}.`)
       break
     }
     records.push(step.record)
@@ -51,7 +57,7 @@ export function* replayWithoutFault(
     yield Math.max(0, step.realEvent - left.event)
   }
   const done = later.filter(({ event }) => event < reached && isAct(event) && !skipped.has(event))
-  const without = describeStep(left) || `Event ${left.event}.`
+  const without = title ?? (describeStep(left) || `Event ${left.event}.`)
   const report = { without, instead: null, replayed: done.length, skipped: [...skipped.values()] }
-  return { records, world, report }
+  return { records, world, report: { ...report, hasOwnTimers: true } }
 }

@@ -158,6 +158,16 @@ it('a rule that is off is no mistake if the symptom does not depend on it', asyn
   expect(links.at(-1)?.mistake?.rule).toBeNull()
 })
 
+it('a chain says what was tried, if the mistake lies before the stored events', async () => {
+  const cluster = await ran(`${elected}settle\ncrash S2 erase\nrestart S2`)
+  const branch = shownBranch(cluster.state())
+  const [symptom = expect.unreachable()] = branch.violations
+  const later = { ...branch, earliest: symptom.event - 1 }
+  expect(await chainOf(cluster, later, symptom.event, symptom)).toMatchObject([
+    { proof: expect.stringMatching(/^No replay with one rule switched on, or one disk/u) },
+  ])
+})
+
 it('a lying disk leads to a win through its server’s vote', async () => {
   const written = 'cluster S1 S2 S3 S4 S5; timeout S1; settle; part S1,S2,S3|S4,S5; put A x=1 @S1'
   const lost = 'settle; crash S2 erase; restart S2; crash S1; crash S3; heal; timeout S4; settle'
@@ -333,7 +343,7 @@ it.each([
   ['mixed-faults', 'S1 refuses get x', 'partition'],
   ['copy-with-commit', '“increment n by 1” goes to S4', 'submit(any)'],
   ['two-waiting-writes', 'put x=2 is committed', 'S2 boot'],
-  ['restart-all', 'put x=1 is committed', 'S1 boot'],
+  ['restart-all', 'put x=1 is committed', 'S2 boot'],
   ['needless-restart', 'put x=1 is committed', 'S1 boot'],
   ['retry-while-waiting', 'put x=1 is committed', 'S1 boot'],
   ['returning-leader', 'S3 catches up', 'S3 boot'],
@@ -499,9 +509,9 @@ it.each<[string, Fault[], string, RegExp]>([
   ])
 })
 
-it('a retry names neither of two faults that would each cause it', async () => {
+it('a retry names the crash, although an isolation would cause it too', async () => {
   const { chain } = await chainsAfter([[isCopy, restartAlone]], 'is committed')
-  expect(chain.at(-1)).toMatch(/^C1 send/u)
+  expect(chain.slice(-2)).toEqual([expect.stringMatching(/^C1 send/u), 'S2 crash'])
 })
 
 const isRound = ({ message }: InFlight) => message.type === 'AppendEntries' && message.round > 0

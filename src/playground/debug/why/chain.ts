@@ -1,9 +1,9 @@
 import { inSlices } from '../../../runtime/recording/in-slices'
 import type { Branch, Debugger, Mistake } from '../debugger'
-import { linkWords, type LinkWords } from './link-words'
+import { linkWordsAt, type LinkWords } from './link-words'
 import { findMistake, type Symptom } from './mistake'
 import { mistakeWords, type MistakeWords } from './mistake-words'
-import { pathFrom, provedPath, unprovedPath, type PathStep } from './path'
+import { pathFrom, pathWithoutMistake, provedPath, unprovedPath, type PathStep } from './path'
 import { pathToMistake } from './path-to-mistake'
 
 /** One recorded decision on the way from an effect back to its cause. */
@@ -49,6 +49,7 @@ export async function chainOf(
     const trial = { cluster, branch: { id, timeline }, start: Math.max(start, after) + 1, onSlice }
     const toMistake = evidence && mistake && (await pathToMistake(trial, evidence.steps, mistake))
     path = toMistake ?? (await provedPath(trial, path, mistake !== null))
+    if (symptom !== null && mistake === null) path = pathWithoutMistake(path)
   } catch {
     // If the caller has ended the search, this throws again.
     onSlice?.()
@@ -59,12 +60,16 @@ export async function chainOf(
   const kept = all.length > maxLinks ? all.toSpliced(2, all.length - maxLinks) : all
   const links: Link[] = []
   for (const { event: at, proof } of kept) {
-    const [step] = await cluster.events(at, at, id)
-    if (step === undefined) break
     if (at === mistake?.event) {
+      const [step] = await cluster.events(at, at, id)
+      if (step === undefined) break
       const words = mistakeWords(mistake, await cluster.worldAt(at - 1, id), step)
       links.push({ event: at, sentence: words.decision, mistake: { ...mistake, ...words } })
-    } else links.push({ event: at, ...linkWords(step, timeline), proof })
+    } else {
+      const words = await linkWordsAt({ cluster, branch: { id, timeline } }, at)
+      if (words === null) break
+      links.push({ event: at, ...words, proof })
+    }
   }
   return links
 }

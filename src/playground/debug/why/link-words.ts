@@ -12,6 +12,8 @@ import { changeOf } from '../../story/facts/faults'
 import { storyOf } from '../../story/story'
 import { factsAt } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
+import { wholeActAt } from '../moves/whole-act'
+import type { Trial } from './suspects'
 
 export interface LinkWords {
   readonly sentence: string
@@ -19,8 +21,19 @@ export interface LinkWords {
   readonly explains?: string
 }
 
+/** What a link says of its event, or of the whole act that ends there. Null if the event is no longer stored. */
+export async function linkWordsAt(
+  { cluster, branch: { id, timeline } }: Pick<Trial, 'cluster' | 'branch'>,
+  event: number,
+): Promise<LinkWords | null> {
+  const [step] = await cluster.events(event, event, id)
+  if (step === undefined) return null
+  const { title, events } = await wholeActAt(timeline.plot, event, (at) => cluster.worldAt(at, id))
+  return title !== null && events.at(-1) === event ? { sentence: title } : linkWords(step, timeline)
+}
+
 /** What a link says of its event, in the story's words. The event's panel has the indexes and the bookkeeping. */
-export function linkWords(step: RecordedStep, timeline: Timeline): LinkWords {
+function linkWords(step: RecordedStep, timeline: Timeline): LinkWords {
   const { event, record, applied } = step
   const raft = record.type === 'step' ? applied.world.servers[record.server]?.server?.raft : null
   if (raft == null) return { sentence: recordSentence(step, timeline) }

@@ -60,7 +60,10 @@ async function lostCommit(
   if (commit === undefined) return [{ event }]
   const cause = await provedCause(trial, commit)
   if (typeof cause !== 'object') return [{ event }]
-  return [{ event }, { event: cause.event, proof: causeProof(cause, commit) }]
+  return [
+    { event },
+    { event: cause.suspect.fact.event, proof: await causeProof(trial, cause, commit) },
+  ]
 }
 
 function serverOf(step: RecordedStep | undefined): string | null {

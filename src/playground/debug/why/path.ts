@@ -3,7 +3,16 @@ import type { Fact } from '../../story/facts/fact'
 import { isIntervention } from '../../story/facts/faults'
 import { factsAt } from '../../story/timeline/plot-versions'
 import type { Timeline } from '../../story/timeline/timeline-data'
-import { decidingCause, happensAnyway, isTooFarBack, isTrouble, isWin, provedCause } from './proof'
+import { isTimeoutByHand } from '../moves/whole-act'
+import {
+  decidingCause,
+  happensAnyway,
+  isLeadersCrash,
+  isTooFarBack,
+  isTrouble,
+  isWin,
+  provedCause,
+} from './proof'
 import { causeProof, decisionProof, notes } from './proof-words'
 import type { Trial } from './suspects'
 
@@ -35,6 +44,13 @@ export function unprovedPath(path: readonly PathStep[]): readonly PathStep[] {
   return withNote(path, notes.failed)
 }
 
+/** The path of a broken invariant or a wrong answer for which the search has found no mistake. Its first link says so. */
+export function pathWithoutMistake(path: readonly PathStep[]): readonly PathStep[] {
+  return path.map((step, i) =>
+    i === 0 ? { ...step, proof: [step.proof ?? [], notes.noMistake].flat().join(' ') } : step,
+  )
+}
+
 async function withStart(
   trial: Trial,
   path: readonly PathStep[],
@@ -48,9 +64,16 @@ async function withStart(
     return withNote(path, notes.tooLong)
   const needsCause = likely !== undefined || (!hasMistake && isTrouble(first))
   const cause = needsCause ? await provedCause(trial, first, likely) : undefined
-  if (typeof cause === 'object')
-    return [...effects, { event: cause.event, proof: causeProof(cause, first) }]
-  if (hasMistake) return effects
+  // The leader was down when the timer ran out, so its crash stays in the chain whatever the replays show.
+  const note = cause === 'tooLong' ? notes.tooLong : notes.unprovedCrash
+  const crash = isLeadersCrash(likely, first) && !hasMistake ? withNote(path, note).slice(-1) : []
+  if (typeof cause === 'object') {
+    const { fact, events } = cause.suspect
+    const proved = { event: fact.event, proof: await causeProof(trial, cause, first) }
+    const causes = [proved, ...crash.filter(({ event }) => !events.includes(event))]
+    return [...effects, ...causes.toSorted((a, b) => b.event - a.event)]
+  }
+  if (hasMistake || crash.length > 0) return [...effects, ...crash]
   if (!isTimeoutByHand(first)) return cause ? withNote(effects, notes[cause]) : effects
   if (effects.length === 1) return effects
   const isNeedless = await happensAnyway(trial, first)
@@ -62,23 +85,19 @@ async function withDecision(trial: Trial, path: readonly PathStep[]): Promise<re
   if (outcome === undefined || end === undefined || path.length < 2) return path
   const cause = await decidingCause(trial, outcome, end.fact === undefined ? end.event : undefined)
   if (cause === undefined) return path
+  const proof = await decisionProof(trial, cause, outcome)
+  const decided = { event: cause.suspect.fact.event, proof }
   const first = path.findLastIndex(({ fact }) => fact !== undefined)
   const kept = path.filter(
     ({ event, fact }, i) =>
-      (i === 0 || i >= first || (fact !== undefined && isWin(fact))) && event !== cause.event,
+      (i === 0 || i >= first || (fact !== undefined && isWin(fact))) && event !== decided.event,
   )
-  const decided = { event: cause.event, proof: decisionProof(cause, outcome) }
   return [...kept, decided].toSorted((a, b) => b.event - a.event)
 }
 
 /** The note goes to the path's end. */
 function withNote(path: readonly PathStep[], proof: string): readonly PathStep[] {
   return path.map((step) => (step === path.at(-1) ? { ...step, proof } : step))
-}
-
-/** Such a timeout stands in for a timer, which a fault may have let run out. */
-function isTimeoutByHand({ type, isAct }: Fact): boolean {
-  return isAct && (type === 'vote' || type === 'stuck')
 }
 
 /** An event, the latest cause of its main fact, and so on. A fault or an act at its end is not proved yet. */

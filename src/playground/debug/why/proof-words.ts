@@ -1,36 +1,44 @@
 import { commandName } from '../../../core/explain/operation-words'
-import { grouped } from '../../../core/explain/words'
+import { capital, grouped, listed } from '../../../core/explain/words'
 import type { Fact } from '../../story/facts/fact'
-import { isWait, isWin } from './proof'
-import type { Suspect } from './suspects'
+import { linkWordsAt } from './link-words'
+import { isWait, isWin, type Cause } from './proof'
+import { maxFaults, type Trial } from './suspects'
 
-/** What the end of a chain says if it names no fault. */
+/** What the end of a chain says if no replay has proved a cause. */
 export const notes = {
   tooLong: 'There are too many events to replay, so no cause is proved.',
   failed: 'A replay has failed, so this is not proved.',
-  unexplained: 'No recent fault explains this alone.',
+  unexplained: `Replays have found no cause. They try the ${maxFaults} latest faults, except those that ended long before.`,
+  unprovedCrash: 'No replay has proved this, so the election may have another cause too.',
+  noMistake: 'No replay with one rule switched on, or one disk left whole, prevents this.',
   neededTimeout: 'This timer was fired by hand. Without that, a replay has no such election.',
   needlessTimeout: 'This timer was fired by hand. Without that, a timer runs out all the same.',
 }
 
 /** What the replay without the cause of an effect has shown. */
-export function causeProof(cause: Suspect, effect: Fact): string {
-  return `${without(cause)}, ${findingAbout(effect)}.`
+export async function causeProof(trial: Trial, cause: Cause, effect: Fact): Promise<string> {
+  return `${await without(trial, cause)}, ${findingAbout(effect)}.`
 }
 
 /** What the replay has shown without the fault or repair that has decided an outcome. */
-export function decisionProof(cause: Suspect, outcome: Fact): string {
-  if (outcome.type !== 'vote') return causeProof(cause, outcome)
+export async function decisionProof(trial: Trial, cause: Cause, outcome: Fact): Promise<string> {
+  if (outcome.type !== 'vote') return causeProof(trial, cause, outcome)
   const finding = isWin(outcome)
     ? 'a replay has no new leader'
     : 'the candidate gets that vote in a replay'
-  return `${without(cause)}, ${finding}.`
+  return `${await without(trial, cause)}, ${finding}.`
 }
 
-function without({ row }: Suspect): string {
-  return row === null
-    ? 'Without it'
-    : `No single one explains this. Without it and the ${row} beside it`
+async function without(trial: Trial, { others }: Cause): Promise<string> {
+  if (others.length === 0) return 'Without it'
+  const names: string[] = []
+  for (const event of others.map(({ fact }) => fact.event).toSorted((a, b) => a - b)) {
+    const words = await linkWordsAt(trial, event)
+    names.push(`event ${grouped(event)} (“${words?.sentence.replace(/\.$/u, '')}”)`)
+  }
+  const all = others.length === 1 ? 'both' : 'all of them'
+  return `${capital(listed(names, maxFaults))} can have such an effect too. Without ${all}`
 }
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { searchSize } from '../../../core/lib/testing/search-size'
-import { paperOptions, serverId } from '../../../core/raft/index'
+import { micros, paperOptions, serverId } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { replay } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
@@ -33,6 +33,7 @@ import {
 import { simulateChaos } from '../../testing/simulated-chaos'
 import type { Debugger } from '../debugger'
 import { runWithout } from '../moves/counterfactual'
+import { replayWithoutFault } from '../moves/replay-without-fault'
 import { openDebugger } from '../open-debugger'
 import { chainOf, type Link } from './chain'
 
@@ -59,7 +60,8 @@ async function proofsOf(source: Pick<Debugger, 'events'>, links: readonly Link[]
     const proof = link.proof?.replace(/event ([\d,]+)/u, (named, digits) =>
       later.includes(Number(digits.replaceAll(',', ''))) ? 'that link' : named,
     )
-    if (proof !== undefined) proved.push(`${record.type}${server}: ${proof}`)
+    if (proof !== undefined)
+      proved.push(`${record.type}${server}: ${proof.replace(/^Event [\d,]+/u, 'That event')}`)
   }
   return proved
 }
@@ -196,26 +198,79 @@ describe('a chain names', () => {
     ])
   })
 
-  it('cuts together, if any is enough', async () => {
-    expect(await provedIn(`${three}; cut S1>S2; cut S1>S3; run 0.6s`, /wins/u)).toEqual([
-      expect.stringMatching(/^links: No single one explains this. Without it and the cuts/u),
-    ])
-  })
-
   it('restarts together, if either is enough', async () => {
-    const waiting = `${three}; crash S2; crash S3; put A x=1 @S1`
+    const waiting = `${five}; crash S2; crash S3; crash S4; crash S5; restart S5; put A x=1 @S1`
     expect(await provedIn(`${waiting}; restart S2; restart S3; run 0.2s`, /committed/u)).toEqual([
-      expect.stringMatching(/^boot S\d: No single one explains this/u),
+      expect.stringMatching(/^boot S\d: That event \(“S\d restarts.* too\. Without both, /u),
     ])
   })
 
   it.each([
-    ['a leader is both cut off and crashed', 'part S1|S2,S3; crash S1; run 0.6s'],
-    ['two clocks are fast', 'clock S2 rate=10; clock S3 rate=10; run 0.06s'],
-  ])('no fault, if %s', async (_, faults) => {
-    expect(await provedIn(`${three}; ${faults}`, /term/u)).toEqual([
-      expect.stringMatching(/^step S\d: No recent fault explains this alone/u),
+    ['crash S1; cut S1 <-> S3', 'The link S1–S3 is cut'],
+    ['part S1|S2,S3; crash S1', 'The network is partitioned: S1 | S2 S3'],
+    ['freeze S1; crash S1', 'S1 is frozen'],
+    ['crash S1; clock S2 rate=10', 'S2’s clock'],
+    ['opt prevote=true; cut S1>S2; run 0.7s; crash S1', 'The link S1 → S2 is cut'],
+    ['cut S1>S2; clock S3 rate=0.99; crash S1; cut S3>S1', 'The link S1 → S2 is cut'],
+  ])('a leader’s crash, and the fault that has the same effect: %s', async (faults, other) => {
+    const [proof, ...more] = await provedIn(`${three}; ${faults}; run 0.9s`, /wins/u)
+    expect([proof, more]).toEqual([expect.stringMatching(/^crash S1: .* Without both, /u), []])
+    expect(proof).toContain(`(“${other}`)
+  })
+
+  it('a leader’s crash, and not the older crash that has made it the leader', async () => {
+    const { cluster, branch } = await ran(
+      `${five}; crash S1; timeout S2; settle; crash S2; cut S2>S3; run 0.9s`,
+    )
+    const links = await chainOf(cluster, branch, eventOf(storyOf(branch.timeline), /wins/u), null)
+    expect(links.at(-1)?.sentence).toBe('The leader S2 crashes.')
+  })
+
+  it('a leader’s crash as unproved, if the other fault is older than the stored events', async () => {
+    const { cluster, branch } = await ran(`${three}; part S1|S2,S3; crash S1; run 0.6s`)
+    const story = storyOf(branch.timeline)
+    const later = { ...branch, earliest: eventOf(story, /partition/u) }
+    const links = await chainOf(cluster, later, eventOf(story, /wins/u), null)
+    expect(await proofsOf(cluster, links)).toEqual([
+      expect.stringMatching(/^crash S1: No replay has proved this/u),
     ])
+  })
+
+  it('a leader’s crash as unproved, beside the loss that has let a timer run down before', async () => {
+    const { first, steps } = await playActs(mixedActs(5), 5, { ...paperOptions, sticky: false })
+    const { story, source, why } = told(first, steps)
+    expect(await proofsOf(source, await why(eventOf(story, /wins term 3/u)))).toEqual([
+      expect.stringMatching(/^crash S\d: No replay has proved this/u),
+      `links: ${started}`,
+    ])
+  })
+
+  it('two fast clocks together', async () => {
+    const lines = `${three}; clock S2 rate=10; clock S3 rate=10; run 0.06s`
+    expect(await provedIn(lines, /term/u)).toEqual([
+      expect.stringMatching(/^clock S\d: That event \(“S\d’s clock.* Without both, /u),
+    ])
+  })
+
+  it.each([
+    ['S2', 'S3'],
+    ['S3', 'S2'],
+  ])('%s, whose message deposes a leader, and not the later candidate', async (first, second) => {
+    const { cluster, branch } = await ran(`${five}; timeout ${first} ${second}; settle`)
+    const stepDown = lastFact(branch.timeline.plot, Infinity, ({ type }) => type === 'stepDown')
+    const links = await chainOf(cluster, branch, stepDown?.event ?? NaN, null)
+    const sender = /(S\d) is in term 2/u.exec(links[0]?.sentence ?? '')?.[1]
+    expect(links[1]?.sentence).toContain(`${sender} times out`)
+  })
+
+  it('a leader’s step-down before another leader of its term as that', async () => {
+    const { cluster, branch } = await ran(
+      'cluster S1 S2 S3; opt noop=true oneVotePerTerm=false; timeout S1 S2; settle',
+    )
+    const stepDown = lastFact(branch.timeline.plot, Infinity, ({ type }) => type === 'stepDown')
+    const [first, cause] = await chainOf(cluster, branch, stepDown?.event ?? NaN, null)
+    const other = /steps down as leader: (S\d) leads term 1 too/u.exec(first?.sentence ?? '')?.[1]
+    expect(cause?.sentence).toContain(`${other} times out`)
   })
 
   it('nothing about faults in a cluster’s first election', async () => {
@@ -247,6 +302,21 @@ describe('across a stretch that the recording leaves out', () => {
     expect(await proofsOf(source, links)).toEqual([
       'crash S3: Without it, x=2 does not wait like this in a replay.',
     ])
+  })
+
+  it('a replay ends within an hour that is left out, and says so', async () => {
+    const { fromCrash } = await shortenedRun()
+    const gap = fromCrash.findIndex(({ record }) => record.type === 'skip')
+    const [left = expect.unreachable(), ...later] = fromCrash.slice(0, gap + 1).map((step) => {
+      const { record } = step
+      return record.type === 'skip'
+        ? { ...step, record: { ...record, at: micros(3_600_000_000) } }
+        : step
+    })
+    const orders = { left, later, before: left.before, isStopped: () => false }
+    const act = { events: [left.event], title: null }
+    const { report } = finish(replayWithoutFault(orders, act, newTimeline(left.before)))
+    expect(report.skipped).toEqual([expect.stringMatching(/^Stopped after 50,000 new events/u)])
   })
 
   it('a server whose crash is left out gets its heartbeats', async () => {
@@ -481,7 +551,112 @@ describe('Replay without this event', () => {
     })
   })
 
+  it('lets another timer run out instead of one that was fired by hand', async () => {
+    const lines = 'cluster S1 S2 S3; seed 1; timeout S1; run 0.8s'
+    expect((await titlesWithout(lines, /wins/u, 'screen')).wins).toEqual([
+      expect.stringMatching(/^S[23] wins term 1/u),
+    ])
+  })
+
+  it('lets a message arrive whose drop is left out, as Why has', async () => {
+    const { cluster, branch } = await ran(
+      `${three}; put A x=1 @S1; drop AE S1>S3; settle; crash S1; timeout S3; settle`,
+    )
+    await cluster.replayWithout(eventOf(storyOf(branch.timeline), /dropped/u))
+    expect(storyOf(shownBranch(cluster.state()).timeline).at(-1)?.title).toContain('S3 wins')
+  })
+
+  it('does not bring back a loss with a later change of the delay', async () => {
+    const rule = { delayMinMs: 10, delayMaxMs: 30, lossPercent: 35, duplicatePercent: 0 }
+    const acts: Act[] = [link(35, 0), () => ({ type: 'link', which: { type: 'servers' }, rule })]
+    const { first, steps } = await playActs(acts, 1, paperOptions)
+    const loss = steps.find(({ record }) => record.type === 'links')?.event ?? NaN
+    const end = steps.at(-1)?.applied.world.at ?? first.at
+    const last = [...runWithout(first, steps, [loss], end)].at(-1)
+    expect(last?.applied.world.links.servers).toEqual({ ...rule, lossPercent: 0 })
+  })
+
+  it.each([
+    ['dropNext', 'script'],
+    ['drop', 'screen'],
+  ] as const)(
+    'drops nothing without the %s of “Drop the next message”, for a %s',
+    async (left, audience) => {
+      const { cluster } = await ran(three)
+      const order = shownBranch(cluster.state()).length + 1
+      await cluster.request({ type: 'dropNext', server: serverId('S3'), isOn: true })
+      const write = {
+        type: 'put',
+        key: 'x',
+        value: '1',
+        server: null,
+        mode: null,
+        as: null,
+      } as const
+      const answer = cluster.request(write)
+      for (let i = 0; i < 30; i++) await cluster.request({ type: 'step' })
+      await answer
+      const drops = async () =>
+        (await cluster.events(order, shownBranch(cluster.state()).length)).filter(
+          ({ record }) => record.type === 'discard',
+        )
+      const [drop = expect.unreachable()] = await drops()
+      await cluster.replayWithout(left === 'drop' ? drop.event : order, undefined, audience)
+      expect(await drops()).toEqual([])
+      expect((await cluster.verify()).divergence).toBeNull()
+    },
+  )
+
   it('keeps the recorded timers for a script', async () => {
     expect((await titlesWithout(crash, /wins/u, 'script')).wins).toHaveLength(2)
+  })
+})
+
+describe('one act is one cause, and one replay leaves out all of it', () => {
+  const waiting = 'put A x=1 @S1; run 0.1s'
+
+  it.each([
+    [`crash S3; cut S1 <-> S2; ${waiting}`, /waits/u, 'The link S1–S2 is cut.'],
+    [
+      `cut S1 <-> S2; cut S1 <-> S3; ${waiting}`,
+      /waits/u,
+      'A partition splits the network: S1 | S2 S3.',
+    ],
+    ['cut S1>S2; cut S1>S3; run 0.6s', /wins term 2/u, 'The links S1 → S2, S1 → S3 are cut.'],
+    [
+      `crash S3; cut S1 <-> S2; ${waiting}; heal S1 <-> S2; run 0.1s`,
+      /committed/u,
+      'The network heals.',
+    ],
+    [
+      `crash S2; crash S3; ${waiting}; restart S2; restart S3; run 0.1s`,
+      /committed/u,
+      'S2 and S3 restart.',
+    ],
+    [
+      'crash S2; crash S1; crash S3; restart S1; restart S2; restart S3; run 0.6s',
+      /wins term 2/u,
+      'S1, S2 and S3 crash.',
+    ],
+  ])('%s', async (acts, title, sentence) => {
+    const { cluster, branch } = await ran(`${three}; ${acts}`)
+    const links = await chainOf(cluster, branch, eventOf(storyOf(branch.timeline), title), null)
+    const cause = links.at(-1) ?? expect.unreachable()
+    expect(cause).toMatchObject({ sentence, proof: expect.stringMatching(/^Without it, /u) })
+    await cluster.replayWithout(cause.event)
+    const titles = storyOf(shownBranch(cluster.state()).timeline).map((step) => step.title)
+    expect(titles.filter((each) => title.test(each))).toEqual([])
+    expect(cluster.state().report).toMatchObject({ without: sentence })
+  })
+
+  it.each([
+    ['screen', []],
+    ['script', ['S2>S1']],
+  ] as const)('from its first event too, for the audience %s', async (audience, cuts) => {
+    const { cluster, branch } = await ran(`${three}; cut S1 <-> S2; ${waiting}`)
+    const cut = storyOf(branch.timeline).find(({ kind }) => kind === 'fault')
+    await cluster.replayWithout(cut?.from ?? NaN, undefined, audience)
+    const { length, id } = shownBranch(cluster.state())
+    expect((await cluster.worldAt(length, id)).links.cuts).toEqual(cuts)
   })
 })

@@ -1,48 +1,29 @@
 import { digest } from '../../../core/lib/digest'
-import { lastIndex, micros, type Position, type ServerId } from '../../../core/raft/index'
+import { lastIndex, type Position, type ServerId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { afterMs } from '../../../runtime/cluster/task-queue'
-import { inSlices } from '../../../runtime/recording/in-slices'
 import { commitOf } from '../../story/facts/command-kinds'
 import type { Campaign, ElectionNews, Fact } from '../../story/facts/fact'
-import { observe } from '../../story/facts/observe'
-import { extendPlot } from '../../story/plot/plot'
-import { factsAt, lastFact, plotAt } from '../../story/timeline/plot-versions'
-import { runWithout } from '../moves/counterfactual'
+import { lastFact } from '../../story/timeline/plot-versions'
+import { createReplays, happensIn, maxReplayedEvents, type Probe, type Replays } from './replays'
 import {
-  changesPace,
-  recentInterventions,
+  isRepair,
+  recentSuspects,
   repairsLast,
-  suspectsAmong,
+  suspectOf,
   type Suspect,
   type Trial,
 } from './suspects'
 
-/** Something that has happened at an event, and how to recognise it in another run. */
-interface Probe {
-  readonly event: number
-  /** Whether it happens only once, so that it is the same thing however early it comes, and if split votes delay it. */
-  readonly isUnique?: boolean
-  /** Whether any change to the timing of messages may decide it. */
-  readonly isRace?: boolean
-  readonly isIn: (step: RecordedStep, facts: readonly Fact[]) => boolean
+/** What a replay must leave out so that an effect does not happen. */
+export interface Cause {
+  readonly suspect: Suspect
+  /** Each of these has the effect too, so the replay has left them out as well. Usually there are none. */
+  readonly others: readonly Suspect[]
 }
 
-/** How another run differs from the real one, from an event on. `reseed` changes which messages are lost and delayed. */
-interface Variant {
-  readonly from: number
-  readonly omitted: readonly number[]
-  readonly reseed?: number
-}
-
-/** The proved suspect, or why there is none: the effect stays without each, or the search has reached its limit. */
-type Finding = Suspect | 'unexplained' | 'tooLong'
-
-/** A search tries suspects as long as together they lie no more than this many events back. */
-const maxReplayedEvents = 20_000
-/** This many elections in a row may fail by chance. */
-const splitVotes = 4
+/** The proved cause, or why there is none: the effect stays in every replay, or the search has reached its limit. */
+type Finding = Cause | 'unexplained' | 'tooLong'
 
 export function isWin(fact: Fact): boolean {
   return fact.type === 'vote' && fact.news.type === 'won'
@@ -67,19 +48,33 @@ export function isTooFarBack({ start }: Trial, fault: number, effect: Fact): boo
   return fault < start || effect.event - fault > maxReplayedEvents
 }
 
+/** Whether a fault is the crash of the leader that a candidate has missed. */
+export function isLeadersCrash(fault: Fact | undefined, effect: Fact): boolean {
+  if (effect.type !== 'vote' || effect.news.type !== 'candidacy') return false
+  return fault?.type === 'crash' && fault.leader === effect.news.lastLeader
+}
+
 /** The fault or act without which a fact does not happen: the story's `likely` one, or else the latest such. */
 export async function provedCause(trial: Trial, effect: Fact, likely?: Fact): Promise<Finding> {
-  const facts = repairsLast(await recentInterventions(trial, effect.event))
+  const recent = repairsLast(await recentSuspects(trial, effect.event))
+  const replays = createReplays(trial, probeOf(effect), true)
+  if (likely === undefined) return firstProved(replays, recent)
+  const others = recent.filter(({ events }) => !events.includes(likely.event))
   // The story ties its cause to the effect. Only for a catch-up does it take the last repair, however old that is.
-  const isTied = likely !== undefined && effect.type !== 'catchUp'
-  const isMissing = isTied && !facts.some(({ event }) => event === likely.event)
-  const suspects = suspectsAmong(isMissing ? [...facts, likely] : facts, likely?.event)
-  return firstProved(trial, suspects, probeOf(effect), false)
+  if (effect.type === 'catchUp' && others.length === recent.length)
+    return firstProved(replays, recent)
+  const first = await suspectOf(trial, likely, effect.event)
+  const all = [first, ...others]
+  if (!isLeadersCrash(likely, effect)) return firstProved(replays, all)
+  // Without an older fault, another server might have led. So the crash is tried with others before they are tried alone.
+  const finding = await firstProved(replays, all, [first])
+  return typeof finding === 'object' ? finding : firstProved(replays, all)
 }
 
 /** Whether the like of a timeout by hand happens without it too, because a timer runs out soon. */
-export function happensAnyway(trial: Trial, timeout: Fact): Promise<boolean> {
-  return happensIn(trial, { from: timeout.event, omitted: [timeout.event] }, probeOf(timeout))
+export async function happensAnyway(trial: Trial, timeout: Fact): Promise<boolean> {
+  const variant = { from: timeout.event, omitted: [timeout.event] }
+  return (await happensIn(trial, variant, probeOf(timeout))) === true
 }
 
 /**
@@ -90,28 +85,29 @@ export async function decidingCause(
   trial: Trial,
   outcome: Fact,
   started = 0,
-): Promise<Suspect | undefined> {
+): Promise<Cause | undefined> {
   const { event } = outcome
   const lastEvent = (test: (fact: Fact) => boolean) =>
     lastFact(trial.branch.timeline.plot, event - 1, test)?.event ?? trial.start - 1
-  async function search(since: number, probe: Probe, happens: boolean, after = 0) {
-    const facts = (await recentInterventions(trial, event, since)).filter(
-      (fact) => fact.event > after,
-    )
-    const cause = await firstProved(trial, suspectsAmong(facts), probe, happens)
-    return typeof cause === 'object' && !cause.omitted.includes(started) ? cause : undefined
+  async function search(since: number, probe: Probe, isReal: boolean, after = 0) {
+    const recent = await recentSuspects(trial, event, since)
+    const suspects = recent.filter(({ fact }) => fact.event > after)
+    const cause = await firstProved(createReplays(trial, probe, isReal), suspects)
+    if (typeof cause !== 'object') return undefined
+    const isStart = [cause.suspect, ...cause.others].some(({ fact }) => fact.event === started)
+    return isStart ? undefined : cause
   }
-  if (outcome.type === 'handOverGivenUp') return search(event, probeOf(outcome), false)
+  if (outcome.type === 'handOverGivenUp') return search(event, probeOf(outcome), true)
   if (outcome.type === 'stepDown' || outcome.type === 'replacement')
-    return search(event, probeOf(outcome), false, started)
+    return search(event, probeOf(outcome), true, started)
   if (outcome.type !== 'vote') return undefined
   const { news } = outcome
   if (news.type === 'won') {
     const after = Math.max(lastEvent(isWin), started)
-    return search(after, { ...probeOf(outcome), isUnique: true }, false, after)
+    return search(after, { ...probeOf(outcome), isUnique: true }, true, after)
   }
   if (news.type !== 'ballot' || news.ballot.type !== 'logBehind') return undefined
-  return search(lastEvent(mayAddEntry), voteProbe(event, news, news.ballot.mine), true)
+  return search(lastEvent(mayAddEntry), voteProbe(event, news, news.ballot.mine), false)
 }
 
 /** The candidate has the entry that it lacked, and gets the vote. Under load, its timeout races with that entry. */
@@ -135,91 +131,55 @@ function mayAddEntry(fact: Fact): boolean {
   return isWin(fact) || fact.type === 'sum' || ('stage' in fact && fact.stage === 'appended')
 }
 
-/** Leaves out one suspect after the other, until the probe happens or doesn't, as `happens` asks. */
+/** Leaves out each suspect of `alone` in turn. If none of them changes the run, it tries several suspects at once. */
 async function firstProved(
-  trial: Trial,
+  replays: Replays,
   suspects: readonly Suspect[],
-  probe: Probe,
-  happens: boolean,
+  alone = suspects,
 ): Promise<Finding> {
-  let replayed = 0
+  for (const suspect of alone)
+    if (await replays.differsWithout([suspect])) return { suspect, others: [] }
+  // Leaving out a fault would undo the omission of its repair, so each kind is tried by itself.
+  for (const areRepairs of new Set(suspects.map(({ fact }) => isRepair(fact)))) {
+    const alike = suspects.filter(({ fact }) => isRepair(fact) === areRepairs)
+    const [suspect, ...others] = await provedTogether(replays, alike)
+    if (suspect !== undefined) return { suspect, others }
+  }
+  return replays.isAtLimit() ? 'tooLong' : 'unexplained'
+}
+
+/**
+ * Two faults that each have an effect hide each other, because the effect stays without either. So this leaves out
+ * more and more suspects until the run changes, and then puts back those that play no part. Empty if it never changes.
+ */
+async function provedTogether(
+  replays: Replays,
+  suspects: readonly Suspect[],
+): Promise<readonly Suspect[]> {
+  const omitted: Suspect[] = []
   for (const suspect of suspects) {
-    const variant = { from: Math.min(...suspect.omitted), omitted: suspect.omitted }
-    replayed += probe.event - variant.from
-    if (replayed > maxReplayedEvents) return 'tooLong'
-    if ((await happensIn(trial, variant, probe)) !== happens) continue
-    if (await isConfirmed(trial, variant, probe, happens)) return suspect
+    // A suspect that changes the run by itself would make the others look needless.
+    if (omitted.length > 0 && (await replays.differsWithout([suspect]))) continue
+    omitted.push(suspect)
+    if (omitted.length === 1 || !(await replays.differsWithout(omitted))) continue
+    const needed = await fewestOf(replays, omitted)
+    // At the limit, a suspect may have stayed only because no replay has tried it.
+    return replays.isAtLimit() ? [] : needed
   }
-  return 'unexplained'
+  return []
 }
 
-/**
- * Whether the difference is the omission's: a replay that keeps everything must go as the real run did. If chance may
- * have made the difference, other seeds must make it too.
- */
-async function isConfirmed(
-  trial: Trial,
-  variant: Variant,
-  probe: Probe,
-  happens: boolean,
-): Promise<boolean> {
-  const control = { ...variant, omitted: [] }
-  if ((await happensIn(trial, control, probe)) === happens) return false
-  if (probe.isRace !== true && !(await changesChance(trial, variant.from, probe.event))) return true
-  for (const reseed of [1, 2, 3]) {
-    if ((await happensIn(trial, { ...control, reseed }, probe)) === happens) return false
-    if ((await happensIn(trial, { ...variant, reseed }, probe)) !== happens) return false
+/** The first suspect is the most likely one, so it is the last to be put back. */
+async function fewestOf(
+  replays: Replays,
+  suspects: readonly Suspect[],
+): Promise<readonly Suspect[]> {
+  let needed = suspects
+  for (const suspect of suspects.toReversed()) {
+    const rest = needed.filter((each) => each !== suspect)
+    if (rest.length > 1 && (await replays.differsWithout(rest))) needed = rest
   }
-  return true
-}
-
-/** Another pace reorders messages. Where messages are lost at random, any fault but the loss itself loses other ones. */
-async function changesChance(
-  { cluster, branch }: Trial,
-  fault: number,
-  effect: number,
-): Promise<boolean> {
-  const lossAt = async (event: number) => {
-    const { links } = await cluster.worldAt(event, branch.id)
-    const rules = [links.servers, ...Object.values(links.single)]
-    return rules.reduce((sum, { lossPercent }) => sum + lossPercent, 0)
-  }
-  if ((await lossAt(fault)) > (await lossAt(fault - 1))) return false
-  return factsAt(branch.timeline.plot, fault).some(changesPace) || (await lossAt(effect)) > 0
-}
-
-/**
- * Whether a probe also happens in another run. It may be up to an election timeout early or late, but not earlier
- * than the act before it, because a paused run has all its acts at nearly the same time.
- */
-async function happensIn(
-  { cluster, branch: { id, timeline }, onSlice }: Trial,
-  { from, omitted, reseed = 0 }: Variant,
-  { event, isIn, isUnique = false }: Probe,
-): Promise<boolean> {
-  // Many short replays in a row must not keep the page from drawing either.
-  onSlice?.()
-  await afterMs(0)
-  const real = await cluster.worldAt(from - 1, id)
-  const before = { ...real, header: { ...real.header, seed: real.header.seed ^ reseed } }
-  const steps = await cluster.events(from, event, id)
-  const { at } = steps.at(-1)?.applied.world ?? before
-  const timeout = before.options.electionTimeoutMax
-  const end = micros(at + (isUnique ? splitVotes : 1) * timeout)
-  const lastAct = lastFact(timeline.plot, event, ({ isAct }) => isAct)?.event ?? from
-  function* replay(): Generator<number, boolean> {
-    let plot = plotAt(timeline.plot, from - 1)
-    for (const step of runWithout(before, steps, omitted, end)) {
-      const { world } = step.applied
-      const next = extendPlot(plot, world, (observer) => observe(observer, step))
-      const isInTime = isUnique || (step.realEvent >= lastAct && world.at >= at - timeout)
-      if (isInTime && isIn(step, next === plot ? [] : next.facts)) return true
-      plot = next
-      yield 0
-    }
-    return false
-  }
-  return inSlices(replay(), onSlice)
+  return needed
 }
 
 function probeOf(effect: Fact): Probe {

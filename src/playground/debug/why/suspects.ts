@@ -4,7 +4,9 @@ import type { World } from '../../../core/world/world'
 import type { Fact } from '../../story/facts/fact'
 import { changeOf, isIntervention } from '../../story/facts/faults'
 import { between } from '../../story/timeline/event-list'
+import { factsAt } from '../../story/timeline/plot-versions'
 import type { Branch, Debugger } from '../debugger'
+import { wholeActAt } from '../moves/whole-act'
 
 /** The run in which causes are proved. `onSlice` is called now and then, and may throw to end the search. */
 export interface Trial {
@@ -15,91 +17,69 @@ export interface Trial {
   readonly onSlice: (() => void) | undefined
 }
 
-/** What one replay leaves out: a fault or an act, or a row of them, such as three crashes. A chain names `event`. */
+/** A fault, its end, or another act of the user, which a replay can leave out. */
 export interface Suspect {
-  readonly event: number
-  readonly omitted: readonly number[]
-  readonly row: RowKind | null
+  /** The fact of its last event, which a chain names. */
+  readonly fact: Fact
+  readonly events: readonly number[]
 }
 
-type RowKind = 'crashes' | 'restarts' | 'cuts'
-
-/** A search tries this many of the latest faults. A row counts as one. */
-const maxFaults = 12
+/** A search tries this many of the latest faults. */
+export const maxFaults = 12
 /** A fault that is over, a repair and an act stay suspects for this many election timeouts. */
 const recentTimeouts = 2
 
-/** The interventions before an event, the latest first. */
-function interventionsBefore({ branch, start }: Trial, event: number): readonly Fact[] {
-  const all = between(branch.timeline.plot, start, event - 1).flatMap(
+/** The whole act that a fact belongs to, as far as it lies between the trial's start and an effect. */
+export async function suspectOf(trial: Trial, fact: Fact, effect: number): Promise<Suspect> {
+  const { id, timeline } = trial.branch
+  const act = await wholeActAt(timeline.plot, fact.event, (at) => trial.cluster.worldAt(at, id))
+  const events = act.events.filter((event) => trial.start <= event && event < effect)
+  const last = factsAt(timeline.plot, Math.max(...events)).find(isIntervention)
+  return { fact: last ?? fact, events }
+}
+
+/** The latest first. */
+async function suspectsBefore(trial: Trial, event: number): Promise<readonly Suspect[]> {
+  const facts = between(trial.branch.timeline.plot, trial.start, event - 1).flatMap(
     ({ plot }) => plot.facts.find(isIntervention) ?? [],
   )
-  // Without a handover, all that follows has another leader. So it is a suspect only where the story names it.
-  const others = all.filter(({ type }) => type !== 'handOver')
-  return rowsOf(others.toReversed()).slice(0, maxFaults).flat()
+  const suspects: Suspect[] = []
+  for (const fact of facts.toReversed()) {
+    if (suspects.length === maxFaults) break
+    // Without a handover, all that follows has another leader. So it is a suspect only where the story names it.
+    if (fact.type === 'handOver' || suspects.at(-1)?.events.includes(fact.event)) continue
+    suspects.push(await suspectOf(trial, fact, event))
+  }
+  return suspects
 }
 
 /**
- * The interventions before an event that came or were in force shortly before `since`, or later. A replay without an
- * older one would differ in so much that it may lack any effect by chance.
+ * The suspects before an event that came or were in force shortly before `since`, or later, the latest first. A replay
+ * without an older one would differ in so much that it may lack any effect by chance.
  */
-export async function recentInterventions(
+export async function recentSuspects(
   trial: Trial,
   event: number,
   since = event,
-): Promise<readonly Fact[]> {
+): Promise<readonly Suspect[]> {
   const worldAt = (at: number) => trial.cluster.worldAt(at, trial.branch.id)
   const now = await worldAt(since)
-  const recent: Fact[] = []
+  const recent: Suspect[] = []
   let inForce = faultsIn(now)
-  for (const fact of interventionsBefore(trial, event)) {
-    const world = await worldAt(fact.event - 1)
+  for (const suspect of await suspectsBefore(trial, event)) {
+    const world = await worldAt(Math.min(...suspect.events) - 1)
     const before = faultsIn(world)
     const isRecent = now.at - world.at <= recentTimeouts * now.options.electionTimeoutMax
     const older = inForce.filter((fault) => before.includes(fault))
-    if (isRecent || older.length < inForce.length) recent.push(fact)
+    if (isRecent || older.length < inForce.length) recent.push(suspect)
     inForce = isRecent ? before : older
   }
   return recent
 }
 
-/** The order of the replays: each fact alone, and after the last of a row the whole row. The `likely` one goes first, with its row. */
-export function suspectsAmong(facts: readonly Fact[], likely?: number): readonly Suspect[] {
-  const isLikely = ({ event }: Fact) => event === likely
-  return withFirst(rowsOf(facts), (row) => row.some(isLikely)).flatMap(
-    (row): readonly Suspect[] => {
-      const events = withFirst(row, isLikely).map(({ event }) => event)
-      const singles = events.map((event) => ({ event, omitted: [event], row: null }))
-      if (row.length < 2) return singles
-      const event = row.find(isLikely)?.event ?? Math.min(...events)
-      return [...singles, { event, omitted: events, row: rowKindOf(row[0]) }]
-    },
-  )
-}
-
 /** A fault explains more than its end does, although the effect needs both. */
-export function repairsLast(facts: readonly Fact[]): readonly Fact[] {
-  return withFirst(facts, (fact) => !isRepair(fact))
-}
-
-function withFirst<T>(items: readonly T[], isFirst: (item: T) => boolean): readonly T[] {
-  return [...items.filter(isFirst), ...items.filter((item) => !isFirst(item))]
-}
-
-function rowsOf(facts: readonly Fact[]): readonly (readonly Fact[])[] {
-  const rows: Fact[][] = []
-  for (const fact of facts) {
-    const [last, kind] = [rows.at(-1), rowKindOf(fact)]
-    if (last !== undefined && kind !== null && kind === rowKindOf(last[0])) last.push(fact)
-    else rows.push([fact])
-  }
-  return rows
-}
-
-function rowKindOf(fact: Fact | undefined): RowKind | null {
-  if (fact?.type === 'crash') return 'crashes'
-  if (fact?.type === 'restart') return 'restarts'
-  return fact?.type === 'links' && changeOf(fact.before, fact.after) === 'cut' ? 'cuts' : null
+export function repairsLast(suspects: readonly Suspect[]): readonly Suspect[] {
+  return suspects.toSorted((a, b) => Number(isRepair(a.fact)) - Number(isRepair(b.fact)))
 }
 
 export function changesPace(fact: Fact): boolean {
@@ -109,7 +89,7 @@ export function changesPace(fact: Fact): boolean {
     : fact.type === 'record' && fact.record.type === 'clock'
 }
 
-function isRepair(fact: Fact): boolean {
+export function isRepair(fact: Fact): boolean {
   if (fact.type === 'links') return changeOf(fact.before, fact.after) === 'heal'
   return fact.type === 'restart' || (fact.type === 'record' && fact.record.type === 'thaw')
 }

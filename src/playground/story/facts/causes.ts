@@ -180,13 +180,27 @@ function causesOfVote(news: ElectionNews, world: World): readonly Cause[] {
 }
 
 function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[] {
-  const { latest } = past
+  const { world, latest } = past
   const { server, term, because, sender } = resignation
   if (because === 'quorumLost') return faultsAround(past, server)
   if (because === 'removed') return ['members']
+  // A term may have several candidates. The sender is one of them, or has the term from the one that it has chosen.
+  const raft = world.servers[sender]?.server?.raft
+  const chosen = [
+    sender,
+    raft?.role.type === 'follower' ? raft.role.leaderId : null,
+    raft?.votedFor,
+  ]
+  const candidacy = chosen
+    .map((id) => (id ? latest[candidacyTopic({ server: id, term, isPreVote: false })] : undefined))
+    .find((event) => event !== undefined)
   // A server that cannot win raises its term without further facts.
   const stuck = latest[`stuck ${sender}`] ?? 0
-  return [latest[`${term} begun`] ?? (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined)]
+  return [
+    candidacy ??
+      latest[`${term} begun`] ??
+      (stuck > (latest[`win ${server}`] ?? 0) ? stuck : undefined),
+  ]
 }
 
 /** What an entry has had to wait for: a new leader, or the return of a follower. Otherwise its append. */

@@ -198,6 +198,9 @@ function ReplayReportSection() {
       <p className={styles.without}>{without}</p>
       {skipped.length > 0 && <p className="kicker">First skipped: {skipped[0]}</p>}
       {skipped.length > 1 && <p className="kicker">Last: {skipped.at(-1)}</p>}
+      {report.hasOwnTimers !== true && (
+        <p className="kicker">Timers fire only where they did in the first run.</p>
+      )}
     </Section>
   )
 }

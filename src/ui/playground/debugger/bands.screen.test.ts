@@ -9,10 +9,12 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
 import { panelOf } from '../../../playground/store/navigate'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
+import { goLive } from '../../actions/playback/live'
 import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
 import { becomes, seesTexts } from '../../app/testing/read-page'
 import { BranchesSection } from './BranchesSection'
 import { RuleBand } from './RuleBand'
+import { StopBand } from './StopBand'
 
 /** S1 campaigns in `main`. `fork 1` leaves it before that, and is live. */
 async function fork({ cluster }: OpenedApp): Promise<void> {
@@ -49,6 +51,17 @@ describe('the band of a rule’s run', () => {
     await app.press('With the rule')
     await seesTexts(shown, ['With the rule “One vote”: One leads.', 'With the rule'])
     expect([app.viewStore.getState().stage, ...placeOf(app)]).toEqual(['ring', 'main', 7])
+  })
+})
+
+describe('the band of a breakpoint', () => {
+  it('goes when the user leaves the hit for the present', async () => {
+    const app = await openApp('#/debug', { header: plainHeader, only: createElement(StopBand) })
+    await app.cluster.runUntil({ type: 'role', server: null, role: 'leader' })
+    await app.cluster.runBackUntil({ type: 'role', server: null, role: 'candidate' })
+    await seesTexts('p', [expect.stringMatching(/^Paused at event \d+: S\d becomes candidate/u)])
+    await goLive(app)
+    await seesTexts('p', [])
   })
 })
 
@@ -124,7 +137,7 @@ describe('the panel of branches', () => {
       },
     })
     await sees(
-      'Replay 4 done, 3 skipped The event to leave out: S1 crashes. First skipped: Restart S1. Last: Stopped.',
+      'Replay 4 done, 3 skipped The event to leave out: S1 crashes. First skipped: Restart S1. Last: Stopped. Timers fire only where they did in the first run.',
     )
     const { report } = app.debugStore.getState()
     app.debugStore.setState({ report: report && { ...report, branch: 'another' } })

@@ -1,0 +1,73 @@
+import type { World } from '../../../core/world/world'
+import type { Fact } from '../../story/facts/fact'
+import { isIntervention } from '../../story/facts/faults'
+import { faultWords } from '../../story/fault-words'
+import { linksWords } from '../../story/links-words'
+import { isSameAct, type Episode, type EpisodeOf } from '../../story/plot/episodes'
+import { between } from '../../story/timeline/event-list'
+import { plotAt, type PlotVersions } from '../../story/timeline/plot-versions'
+
+/** All that one click of the user has done. A replay leaves out all of its events, or none. */
+export interface WholeAct {
+  /** In their order. */
+  readonly events: readonly number[]
+  /** The story's title for several events. Null if there is only one, which has its own sentence. */
+  readonly title: string | null
+}
+
+type Joined = EpisodeOf<'links' | 'crash' | 'restart'>
+
+/**
+ * The act that an event belongs to.
+ *
+ * A recording has no clicks: "Cut both ways" is one record for each direction. So changes of links are one act if the
+ * story tells them as one step. Servers crash and restart one by one, except by "Crash all" and "Restart all".
+ */
+export async function wholeActAt(
+  plot: PlotVersions,
+  event: number,
+  worldAt: (event: number) => Promise<World>,
+): Promise<WholeAct> {
+  const alone = { events: [event], title: null }
+  const episode = grownEpisode(plot, event)
+  if (episode === undefined || episode.from === episode.event) return alone
+  if (episode.type !== 'links' && !isOfAllServers(episode, await worldAt(episode.event)))
+    return alone
+  const events = between(plot, episode.from, episode.event)
+    .flatMap((version) => version.plot.facts)
+    .filter((fact) => fact.type === episode.type && isIntervention(fact))
+    .map((fact) => fact.event)
+  return { events, title: `${titleOf(episode)}.` }
+}
+
+/** Such a timeout stands in for a timer, which a fault may have let run out. */
+export function isTimeoutByHand({ type, isAct }: Fact): boolean {
+  return isAct && (type === 'vote' || type === 'stuck')
+}
+
+/** The episode that an event has begun or joined, once it has stopped growing. */
+function grownEpisode(plot: PlotVersions, event: number): Joined | undefined {
+  let episode = plotAt(plot, event)
+    .episodes.filter(isJoined)
+    .find((each) => each.event === event)
+  for (let next = event + 1; episode !== undefined && isSameAct(episode.event, next); next++) {
+    const { key } = episode
+    const later = plotAt(plot, next).episodes.filter(isJoined)
+    episode = later.find((each) => each.key === key) ?? episode
+  }
+  return episode
+}
+
+function isJoined(episode: Episode): episode is Joined {
+  return episode.type === 'links' || episode.type === 'crash' || episode.type === 'restart'
+}
+
+function isOfAllServers({ type }: Joined, after: World): boolean {
+  const areRunning = Object.values(after.servers).map(({ server }) => server !== null)
+  return areRunning.every((isRunning) => isRunning === (type === 'restart'))
+}
+
+function titleOf(episode: Joined): string {
+  if (episode.type === 'links') return linksWords(episode).title
+  return (episode.type === 'crash' ? faultWords.crash(episode) : faultWords.restart(episode)).title
+}
