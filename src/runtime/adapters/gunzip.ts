@@ -26,7 +26,71 @@ export async function* gunzip(chunks: AsyncIterable<Uint8Array>): AsyncGenerator
   }
 }
 
+/**
+ * Files that were joined with `cat`, and those of `bgzip`, have several members (RFC 1952, §2.2). A `DecompressionStream`
+ * refuses all but the first, in browsers and in newer versions of Node. So each member gets a stream of its own.
+ */
 async function* inflate(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const pieces = splitAtMembers(chunks)
+  let hasMore = true
+  async function* member(): AsyncGenerator<Uint8Array> {
+    for (;;) {
+      const { done, value } = await pieces.next()
+      hasMore = done !== true
+      if (done === true || value === 'next member') return
+      yield value
+    }
+  }
+  while (hasMore) yield* inflateMember(member())
+}
+
+const headerLength = 10
+
+async function* splitAtMembers(
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array | 'next member'> {
+  let rest = new Uint8Array()
+  for await (const chunk of chunks) {
+    const bytes = new Uint8Array(rest.length + chunk.length)
+    bytes.set(rest)
+    bytes.set(chunk, rest.length)
+    // A header may continue in the next chunk, so the bytes after this place wait for it.
+    const last = Math.max(0, bytes.length - headerLength)
+    let start = 0
+    for (let at = 1; at <= last; at++) {
+      if (bytes[at] !== 0x1f || !isHeader(bytes.subarray(at))) continue
+      yield bytes.subarray(start, at)
+      yield 'next member'
+      start = at
+    }
+    yield bytes.subarray(start, last)
+    rest = bytes.subarray(last)
+  }
+  yield rest
+}
+
+/**
+ * Whether the bytes begin as programs write a member: with at most a name or an extra field (§2.3.1). Compressed data
+ * looks like this about once in 10¹² bytes. That file would be refused as damaged, and not misread.
+ */
+function isHeader([
+  id1,
+  id2,
+  method,
+  flags = 0,
+  ,
+  ,
+  ,
+  ,
+  level = 0,
+  system = 0,
+]: Uint8Array): boolean {
+  const isDeflate = id1 === 0x1f && id2 === 0x8b && method === 8
+  const isKnownSystem = system < 20 || system === 255
+  return isDeflate && [0, 4, 8].includes(flags) && [0, 2, 4].includes(level) && isKnownSystem
+}
+
+async function* inflateMember(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const damaged = new Error('This gzip file is cut off or damaged. Unpack it, and look at its end.')
   const stream = new DecompressionStream('gzip')
   const [reader, writer] = [stream.readable.getReader(), stream.writable.getWriter()]
@@ -53,6 +117,6 @@ async function* inflate(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8
     await reader.cancel().catch(() => {})
   }
   await written
-  // The file ends with the size of its last part. Node would skip text that was appended.
+  // A member ends with its size. Node 20 would skip text that was appended.
   if (trailer > size) throw damaged
 }
