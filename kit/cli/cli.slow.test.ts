@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
+import { gzipSync } from 'node:zlib'
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 
@@ -29,6 +30,29 @@ async function answeredRun(): Promise<string> {
 }
 
 afterEach(() => void vi.restoreAllMocks())
+
+describe('an input beyond a limit is refused by that limit', () => {
+  const runStart = '{"kind":"raft-playground-run","format":1,"header":'
+
+  it.each([
+    ['replay', runStart, 'a recorded run has 50 MB at most'],
+    ['run', 'cluster S1\n', 'a scenario has 256 KiB at most'],
+    ['check', '0 :invoke :write 1\n', 'A history has 100 MB at most'],
+    ['check', 'cluster S1\n', 'This is a scenario'],
+  ])('%s, with a small gzip file of 4 GB that begins with %j', async (command, start, limit) => {
+    const megabyte = gzipSync(`${' '.repeat(999)}\n`.repeat(1000))
+    const bytes = Buffer.concat([gzipSync(start), ...Array.from({ length: 4000 }, () => megabyte)])
+    expect(await cli(command, file('huge.gz', bytes))).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining(limit),
+    })
+  })
+
+  it.each([201, 2000])('a run file of %i levels', async (levels) => {
+    const text = `${runStart}${'['.repeat(levels - 1)}${']'.repeat(levels - 1)}}`
+    expect((await cli('replay', file('deep.json', text))).stderr).toContain('200 levels at most')
+  })
+})
 
 describe('the exit code and the output of', () => {
   it('a scenario that fails', async () => {

@@ -3,11 +3,14 @@ import { join } from 'node:path'
 
 import { fragmentIn, isAddress } from '../../src/route'
 import { decodeStream, withoutFence } from '../../src/runtime/adapters/decode-text'
+import { maxFileSize, tooLarge } from '../../src/runtime/recording/run-file'
+import { limits } from '../../src/runtime/scenario/language/words'
+import { checkHistorySize } from '../../src/judge/history-formats/read-history'
 import type { Opened } from '../../src/runtime/recording/shared-run'
 import { readScenarioLink } from '../../src/playground/sharing/read-scenario-link'
 import { openLink, openRunText } from '../../src/playground/sharing/share-run'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
-import { type InputKind, kindOfInput, wrongInput } from '../../src/judge/input-kind'
+import { type InputKind, kindOfInput, sniffLength, wrongInput } from '../../src/judge/input-kind'
 import { brief } from '../../src/core/lib/near-word'
 import { printable } from '../../src/core/lib/printable'
 import { reasonOf } from '../../src/core/lib/reason-of'
@@ -49,7 +52,7 @@ export function reportEach(
     const source = isRunFolder ? historyInFolder(file) : file
     // The report cites lines, so the user must know of which file.
     if (isRunFolder) rename(source)
-    const text = await readInput(source)
+    const text = await readInput(source, format.reads)
     const kind = kindOfInput(text)
     const refusal = wrongInput(kind, format.reads)
     if (refusal !== null) throw new Error(refusal)
@@ -152,8 +155,9 @@ function nameOf(file: string): string {
   return isAddress(file) ? brief(file.slice(Math.max(0, file.indexOf('#')))) : file
 }
 
-export async function readInput(file: string): Promise<string> {
-  const text = isAddress(file) ? file : withoutFence(await readWhole(file))
+/** `reads` has the kinds that the command takes. */
+export async function readInput(file: string, reads: readonly InputKind[] = []): Promise<string> {
+  const text = isAddress(file) ? file : withoutFence(await readWhole(file, reads))
   const fragment = fragmentIn(text)
   if (fragment !== undefined) return readScenarioLink(fragment)?.text ?? fragment
   if (isAddress(file))
@@ -162,14 +166,17 @@ export async function readInput(file: string): Promise<string> {
 }
 
 /** Joining the pieces copies them, and so does changing the line ends later. The heap must have room for that. */
-async function readWhole(file: string): Promise<string> {
+async function readWhole(file: string, reads: readonly InputKind[]): Promise<string> {
   const pieces: string[] = []
   let length = 0
   let bytesPerCharacter = 1
   let copies = 1
+  let kind: InputKind | undefined
   for await (const piece of decodeStream(readChunks(file), maxMegabytes)) {
     pieces.push(piece)
     length += piece.length
+    if (length > sniffLength) kind ??= kindToRead(withoutFence(pieces.join('')), reads)
+    checkSize(kind, length)
     // One character beyond Latin-1 makes V8 store the whole text in two bytes for each.
     if (/[\u0100-\uffff]/.test(piece)) bytesPerCharacter = 2
     if (piece.includes('\r')) copies = 2
@@ -177,6 +184,25 @@ async function readWhole(file: string): Promise<string> {
       throw new CannotJudge(null, `This file ${needsMoreMemory()}`)
   }
   return pieces.join('')
+}
+
+/** The kind as which a command will read a text that begins like this. Throws if it is for another command. */
+function kindToRead(start: string, reads: readonly InputKind[]): InputKind {
+  const kind = kindOfInput(start)
+  if (reads.length === 0) return 'unknown'
+  // If the beginning doesn't tell, the largest limit of the command counts.
+  if (kind === 'unknown' || kind === 'empty') return reads.includes('history') ? 'history' : 'run'
+  const refusal = wrongInput(kind, reads)
+  if (refusal !== null) throw new Error(refusal)
+  return kind
+}
+
+/** A small gzip file can unpack to gigabytes, so reading stops at the limit that would refuse the text anyway. */
+function checkSize(kind: InputKind | undefined, length: number): void {
+  if (kind === 'history') checkHistorySize(length)
+  if (kind === 'run' && length > maxFileSize) throw new Error(tooLarge)
+  if (kind === 'scenario' && length > limits.bytes)
+    throw new Error(`This file is too large: a scenario has ${limits.bytes / 1024} KiB at most.`)
 }
 
 const maxMegabytes = 500

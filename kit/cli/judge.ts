@@ -119,7 +119,14 @@ async function judgeFile(
   let beginning = ''
   let size: number | undefined
   let done = 0
-  for await (const text of decodeStream(readChunks(file), Infinity)) {
+  // The progress counts the file's own bytes, because the text of a gzip file is longer.
+  async function* chunks(): AsyncGenerator<Buffer> {
+    for await (const chunk of readChunks(file)) {
+      done += chunk.length
+      yield chunk
+    }
+  }
+  for await (const text of decodeStream(chunks(), Infinity)) {
     // A run is one long line, which would reach the limit before it could be named.
     if (beginning === '' && kindOfInput(text) === 'run') refuseOtherKind(text)
     if (beginning.length < sniffLength) beginning += text
@@ -130,7 +137,7 @@ async function judgeFile(
       clients = null
     }
     size ??= file === '-' ? 0 : statSync(file).size
-    if (size > 0) progress('judging', Math.min(1, (done += text.length) / size))
+    if (size > 0) progress('judging', Math.min(1, done / size))
   }
   const verdict = traceJudge.end()
   if (verdict.read.messages === 0) refuseOtherKind(beginning)

@@ -1,5 +1,5 @@
 /** The deepest nesting accepted. The JSON written by this project has about 20 levels at most. */
-const maxDepth = 200
+export const maxDepth = 200
 /** Shorter texts are not checked for nesting: they can't do harm, and thousands of commands are parsed. */
 const harmless = 1000
 
@@ -21,7 +21,7 @@ export function parseJson(text: string): unknown {
   }
 }
 
-function isDeep(text: string): boolean {
+export function isDeep(text: string): boolean {
   let depth = 0
   for (let i = 0; i < text.length; i++) {
     const sign = text.charCodeAt(i)

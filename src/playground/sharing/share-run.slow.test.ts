@@ -147,7 +147,7 @@ describe('a file', () => {
   it('of more than 50 MB is not even read', async () => {
     const arrayBuffer = () => Promise.reject(new Error('it is read'))
     expect(await openFile({ size: maxFileSize + 13_000_000, arrayBuffer })).toEqual(
-      refused('This file has 63 MB; a recorded run has 50 MB at most.'),
+      refused('This file is too large: a recorded run has 50 MB at most.'),
     )
   })
 

@@ -101,8 +101,8 @@ export async function openFile(
   file: Pick<File, 'size' | 'arrayBuffer'>,
   onProgress?: OnProgress,
 ): Promise<Opened> {
-  if (file.size > maxFileSize) return refused(tooLarge(file.size))
-  return readText(file).then(
+  if (file.size > maxFileSize) return refused(tooLarge)
+  return readText(file, maxFileSize / 1e6).then(
     (text) => openRunText(withoutFence(text), onProgress),
     (error: unknown) => refused(reasonOf(error)),
   )
@@ -118,7 +118,7 @@ export async function linkInPicture(
   file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
 ): Promise<string | null> {
   if (!/\.svg$/i.test(file.name) || file.size > maxFileSize) return null
-  const text = takeFromPicture(await readText(file))
+  const text = takeFromPicture(await readText(file, maxFileSize / 1e6))
   return parseScenarioLink(text) === null ? null : text
 }
 

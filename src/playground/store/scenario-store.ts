@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { readText } from '../../runtime/adapters/decode-text'
+import { readTextStart } from '../../runtime/adapters/decode-text'
 import { RequestError } from '../../core/lib/request-error'
 import { isTooLong, limits } from '../../runtime/scenario/language/words'
 
@@ -70,9 +70,8 @@ export const tooLong = 'This text is too long: a scenario has at most 256 KiB an
 export async function openScenarioFile(
   file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
 ): Promise<void> {
-  // UTF-16 takes twice the bytes, and two for its byte order mark.
-  const text = file.size > 2 * limits.bytes + 2 ? null : await readText(file)
-  if (text === null || isTooLong(text)) throw new RequestError(tooLong)
+  const text = await readTextStart(file, limits.bytes + 1)
+  if (isTooLong(text)) throw new RequestError(tooLong)
   openScenario(text, file.name)
 }
 

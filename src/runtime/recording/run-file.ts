@@ -1,4 +1,4 @@
-import { endOfString, parseJson } from '../../core/lib/json'
+import { endOfString, isDeep, maxDepth, parseJson } from '../../core/lib/json'
 import { ellipsize } from '../../core/lib/printable'
 import { hashText } from '../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../core/world/record'
@@ -36,6 +36,8 @@ const formatOfTwo = 2
 const formatOfOne = 1
 /** In characters, nearly all of which are one byte. */
 export const maxFileSize = 50_000_000
+export const tooLarge = `This file is too large: a recorded run has ${sizeText(maxFileSize)} at most.`
+const tooDeep = `This file is nested too deeply: a recorded run has ${maxDepth} levels at most.`
 
 /** A run as a `.raftrun.json`: one JSON document, with each record on a line of its own. */
 export function encodeRunFile(run: SharedRun): string {
@@ -102,9 +104,12 @@ function* writeLines(
 
 /** Reads a `.raftrun.json` in slices. If it is damaged, it returns what comes before the damage. */
 export function* readRunFile(text: string): Generator<Progress, Opened> {
-  if (text.length > maxFileSize) return refused(tooLarge(text.length))
+  if (text.length > maxFileSize) return refused(tooLarge)
   const parts = yield* partsOf(text)
-  if (parts === null) return refused('This file is not a recorded run, because it is not JSON.')
+  if (parts === null)
+    return refused(
+      isDeep(text) ? tooDeep : 'This file is not a recorded run, because it is not JSON.',
+    )
   const head = fieldsOf(parts.head)
   if (head['kind'] !== kind) return refused('This file is not a recorded run of this playground.')
   const complaints: string[] = []
@@ -115,6 +120,7 @@ export function* readRunFile(text: string): Generator<Progress, Opened> {
   // An image may be megabytes: each way through it is a slice of its own.
   yield 0
   const header = readHeader(head['header'])
+  if (header === null && isDeep(text)) return refused(tooDeep)
   if (header === null)
     return refused(complaints[0] ?? 'This file is damaged: how its run began cannot be read.')
   yield 0
@@ -174,10 +180,6 @@ function* readLines(
 
 function isShort(events: unknown, { length }: readonly WorldRecord[]): boolean {
   return typeof events === 'number' && events > length
-}
-
-export function tooLarge(size: number): string {
-  return `This file has ${sizeText(size)}; a recorded run has ${sizeText(maxFileSize)} at most.`
 }
 
 const kind = 'raft-playground-run'

@@ -58,7 +58,7 @@ export function expectationOf(field: Field): { readonly type: string; readonly h
     return { type: 'true or false', hint: /ok|succ|grant|vote|accept|stat|result|err|code|answer/ }
   if (field === 'preVote') return { type: 'true or false', hint: /pre|dry|probe|trial/ }
   if (field === 'entries') return { type: 'a list or a count', hint: /entr|item|batch|suffix/ }
-  const type = 'a whole number'
+  const type = 'a whole number below 2⁵³'
   if (field === 'leaderCommit') return { type, hint: /comm?it|decided|stable/ }
   if (/term$/i.test(field)) return { type, hint: /term|epoch|ballot|view/ }
   return { type, hint: /^(?!.*commit).*(index|idx|len|pos|slot|offset|after)/ }

@@ -76,7 +76,7 @@ function refuse(line: number, key: string, expected: string): never {
 
 function readNumber(json: JsonObject, key: string, line: number): number {
   const number = integer(json[key])
-  if (number === null || number < 0) refuse(line, key, 'a whole number from 0')
+  if (number === null || number < 0) refuse(line, key, 'a whole number from 0 and below 2⁵³')
   return number
 }
 

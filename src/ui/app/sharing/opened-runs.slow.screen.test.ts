@@ -74,7 +74,7 @@ describe('what can’t be opened whole says so in one sentence:', () => {
     [
       'huge.raftrun.json',
       () => new Uint8Array(60_000_000),
-      'This file has 60 MB; a recorded run has 50 MB at most.',
+      'This file is too large: a recorded run has 50 MB at most.',
     ],
     [
       'package.json',
