@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { spillName } from './disk/database-indexeddb'
 import { createIndexedDbSpill, type SpillStore } from './spill-indexeddb'
@@ -38,6 +38,18 @@ describe('recordings in IndexedDB', () => {
     expect(await store.read('b', 501, 10)).toEqual(['other'])
     expect(await store.read('a', 501, 1)).toEqual([501])
     expect([store.earliest('a'), store.earliest('b'), store.earliest('c')]).toEqual([1, 501, null])
+  })
+
+  it('keeps the latest chunks in memory while the disk is full', async () => {
+    const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+      throw new DOMException('The disk is full.', 'QuotaExceededError')
+    })
+    onTestFinished(() => put.mockRestore())
+    const store = createIndexedDbSpill(name)
+    spill = store
+    for (let place = 1; place <= 20; place++) store.write('a', place, [place])
+    await expect.poll(() => store.earliest('a')).toBe(5)
+    expect(await store.read('a', 5, 100)).toEqual(numbers(5, 20))
   })
 
   it('keeps the newest chunks, and reads nothing from before them', async () => {

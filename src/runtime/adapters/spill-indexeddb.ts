@@ -13,6 +13,8 @@ export interface SpillStore {
 
 /** Chunks kept on disk for all runs together. Beyond that, the oldest are deleted. */
 const maxChunks = 1024
+/** Chunks that stay in memory because the disk is full. */
+const maxRefused = 16
 
 interface Chunk {
   readonly run: string
@@ -25,7 +27,7 @@ interface Chunk {
 /**
  * Keeps the older records in IndexedDB, as JSON: text is written and read several times as fast as many small
  * objects. Nothing depends on these records, so `durability` is `relaxed`, which keeps them from slowing down
- * the servers' disks, and a chunk that can't be written is dropped. Records of earlier pages are deleted.
+ * the servers' disks. The latest chunks that can't be written stay in memory. Records of earlier pages are deleted.
  */
 export function createIndexedDbSpill(name: string): SpillStore {
   /** null if it can't be opened. */
@@ -49,6 +51,13 @@ export function createIndexedDbSpill(name: string): SpillStore {
     chunk.text = null
   }
 
+  const refused: Chunk[] = []
+  function keepInMemory(chunk: Chunk): void {
+    refused.push(chunk)
+    const dropped = refused.splice(0, refused.length - maxRefused)
+    chunks = chunks.filter((kept) => !dropped.includes(kept))
+  }
+
   async function recordsOf(chunk: Chunk): Promise<readonly unknown[] | null> {
     if (lastRead?.chunk === chunk) return lastRead.records
     const text = chunk.text ?? (await (await opening)?.get('chunks', [chunk.run, chunk.first]))
@@ -61,7 +70,7 @@ export function createIndexedDbSpill(name: string): SpillStore {
     write(run, first, records) {
       const chunk: Chunk = { run, first, count: records.length, text: JSON.stringify(records) }
       chunks.push(chunk)
-      put(chunk).catch(() => (chunks = chunks.filter((kept) => kept !== chunk)))
+      put(chunk).catch(() => keepInMemory(chunk))
     },
     async read(run, first, count) {
       const wanted = chunks.filter(
