@@ -1,5 +1,5 @@
 import { definitionOf, withTexts, type Operation } from '../kv/operation'
-import { ellipsize } from '../lib/printable'
+import { ellipsize, escapeControls } from '../lib/printable'
 import type { Peer } from '../server/messages'
 
 /* Short texts that sentences, labels and panels share. Long keys and values are only shortened here. */
@@ -52,8 +52,10 @@ export function capital(text: string): string {
 
 const longest = 24
 
+/** A user's text for a sentence. Control characters are spelled out, because some would reverse the words after them. */
 export function shortened(text: string): string {
-  return ellipsize(text, longest, longest - 1)
+  const start = escapeControls(text.slice(0, longest + 1), '\t\n\r')
+  return ellipsize(start, longest, longest - 1)
 }
 
 /** Quotes a text that contains spaces or is empty. */
