@@ -2,27 +2,19 @@ import { definitionOf, withTexts, type Operation } from '../../core/kv/operation
 import { describeOperation, spellingOf } from '../../core/kv/spelling'
 import { printable } from '../../core/lib/printable'
 import type { Violation } from '../../core/invariants/checker'
+import { valueAfter } from './contradiction'
 import { initialClient, type History, type HistoryOperation, type Observation } from './history'
+import type { Longest } from './key-search'
 import { kindOf } from './kv-model'
 import type { Verdict } from './linearizability'
 
-/**
- * A verdict as a violation, or null if none was found. The sentence says how many operations could be
- * ordered, and which one doesn't fit after them.
- */
+/** A verdict as a violation, or null if none was found. The sentence names the answer that fits no order. */
 export function violationOf(verdict: Verdict): Violation | null {
   if (verdict.type !== 'illegal') return null
-  const { order, stuck } = verdict.longest
-  const last = order.slice(-maxListed)
-  const before = order.length > last.length ? `${order.length - last.length} operations, ` : ''
-  const next = stuck === null ? 'nothing' : describeCall(stuck)
-  const why =
-    last.length === 0
-      ? `${next} fits nowhere.`
-      : `After ${before}${last.map(describeCall).join(', ')} it is the turn of ${next}, which does not fit.`
+  const why = describeMissedWrite(verdict) ?? describeMisfit(verdict.longest)
   return {
     invariant: 'Linearizability',
-    detail: `No order explains what clients saw of ${describeKeys([verdict.key])}. ${why}`,
+    detail: `No order explains what clients saw of ${describeKeys([verdict.key])}.${why === null ? '' : ` ${why}`}`,
   }
 }
 
@@ -36,37 +28,66 @@ export function describeVerdict(verdict: Verdict, { operations }: History): stri
   )
 }
 
-/** Plainer words for a read that missed a write which was complete; null for every other verdict. */
-export function describeStaleRead(verdict: Verdict): string | null {
+/** The sentence for an answer that has missed a write which was complete; null for every other verdict. */
+export function describeMissedWrite(verdict: Verdict): string | null {
   if (verdict.type !== 'illegal') return null
   const { order, stuck } = verdict.longest
   const write = order.findLast(({ operation }) => !definitionOf(operation).isRead)
-  if (stuck?.operation.type !== 'get' || stuck.response === null || write?.response == null)
-    return null
+  if (stuck?.response == null || write?.response == null) return null
   if (write.response.at >= stuck.invokedAt || kindOf(write.response.seen) !== 'ok') return null
-  // The page's clients have the name of their run behind a dot.
-  const [reader, writer] = [stuck, write].map(({ client }) => shorten(client.split('.')[0] ?? ''))
-  const read = `${describeKeys([verdict.key])} as ${describeSeen(stuck.response.seen, 'absent')}`
-  const written = writeName(withTexts(write.operation, shorten))
-  const before =
-    write.client === initialClient
+  const key = describeKeys([verdict.key])
+  const isInitial = write.client === initialClient
+  if (stuck.operation.type === 'get') {
+    const written = operationName(write)
+    const before = isInitial
       ? `${written} was committed`
-      : `${writer} was told that ${written} is done`
-  return `${reader} read ${read} after ${before}.`
+      : `${senderOf(write)} was told that ${written} is done`
+    return `${senderOf(stuck)} read ${key} as ${describeSeen(stuck.response.seen, 'absent')} after ${before}.`
+  }
+  const value = valueAfter(write)
+  if (value === undefined) return null
+  const source = isInitial ? '' : ` after ${callName(write)}`
+  return `${describeAnswer(stuck)}, although ${key} was already ${shorten(value ?? 'absent')}${source}.`
 }
 
-function writeName(write: Operation): string {
-  if (write.type === 'put') return describeOperation(write)
-  return `“${spellingOf(write).describe(write)}”`
+/** The answer that fits no order, beside the last one that does. */
+function describeMisfit({ order, stuck }: Longest): string | null {
+  if (stuck === null) return null
+  const last = order.findLast(({ client, response }) => response && client !== initialClient)
+  const other = last === undefined ? '' : `, although ${describeAnswer(last)}`
+  return `${describeAnswer(stuck)}${other}.`
 }
 
-/** How many of the preceding operations the sentence lists. */
+/** `A’s “increment n by 1” returned 1` */
+function describeAnswer(call: HistoryOperation): string {
+  const seen = call.response?.seen
+  const name = callName(call)
+  if (seen?.type !== 'outcome') return `${name} ${seen?.kind === 'ok' ? 'succeeded' : 'failed'}`
+  const { outcome } = seen
+  if ('actual' in outcome)
+    return `${name} failed on finding ${shorten(outcome.actual ?? 'nothing')}`
+  if (outcome.type !== 'ok') return `${name} failed`
+  const verbs: Partial<Record<Operation['type'], string>> = { put: 'replaced', delete: 'removed' }
+  return `${name} ${verbs[call.operation.type] ?? 'returned'} ${shorten(outcome.value ?? 'nothing')}`
+}
+
+function callName(call: HistoryOperation): string {
+  return `${senderOf(call)}’s ${operationName(call)}`
+}
+
+/** The page's clients have the name of their run behind a dot. */
+function senderOf({ client }: HistoryOperation): string {
+  return shorten(client.split('.')[0] ?? '')
+}
+
+function operationName(call: HistoryOperation): string {
+  const operation = withTexts(call.operation, shorten)
+  if (operation.type === 'put') return describeOperation(operation)
+  return `“${spellingOf(operation).describe(operation)}”`
+}
+
+/** How many undecided keys the sentence lists. */
 const maxListed = 4
-
-function describeCall({ client, operation, response }: HistoryOperation): string {
-  const seen = response === null ? '?' : describeSeen(response.seen)
-  return `${shorten(client)} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
-}
 
 export function describeSeen(seen: Observation, absent = '∅'): string {
   if (seen.type === 'kind') return seen.kind

@@ -164,15 +164,15 @@ describe('a verdict', () => {
     expect(violationOf(verdict)).toEqual({
       invariant: 'Linearizability',
       detail:
-        'No order explains what clients saw of x. After C0 x=1 → ok, C2 get x → 1' +
-        ' it is the turn of C4 get x → ∅, which does not fit.',
+        'No order explains what clients saw of x. C4 read x as absent after C0 was told that x=1 is done.',
     })
   })
 
-  it('tells of a long order only the end', () => {
-    const counted = Array.from({ length: 9 }, (_, i) => increment([i, i], ok(`${i + 1}`)))
-    const verdict = checkLinearizability(historyOf([...counted, get('7', [20, 21])]))
-    expect(violationOf(verdict)?.detail).toContain('After 5 operations, C5 x+=1 → 6,')
+  it('names both of two overlapping answers that contradict each other', () => {
+    const twice = [increment([0, 2], ok('1')), increment([1, 3], ok('1'))]
+    expect(violationOf(checkLinearizability(historyOf(twice)))?.detail).toContain(
+      'C1’s “increment x by 1” returned 1, although C0’s “increment x by 1” returned 1.',
+    )
   })
 
   it('of a linearizable history breaks nothing', () => {

@@ -3,7 +3,7 @@ import { emptyMap } from '../../core/lib/persistent-map'
 import type { RequestedOperation } from './client-history'
 import type { HistoryOperation } from './history'
 import { checkLinearizability } from './linearizability'
-import { describeStaleRead, describeVerdict } from './linearizability-words'
+import { describeMissedWrite, describeVerdict } from './linearizability-words'
 
 /** An answer that no order of the operations explains. */
 export interface WrongAnswer {
@@ -27,17 +27,18 @@ const maxWrong = 50
 
 /**
  * The wrong answers in a run's `flatHistory`. After each one, the search goes on as if that answer had been
- * lost.
+ * lost. `steps` is the budget of each search.
  */
 export function findWrongAnswers(
   all: readonly (HistoryOperation & Partial<RequestedOperation>)[],
+  steps?: number,
 ): AnswerCheck {
   const wrong: WrongAnswer[] = []
   let operations = all
   for (;;) {
     const history = { initial: emptyMap<string>(), operations }
-    const verdict = checkLinearizability(history)
-    const words = describeStaleRead(verdict) ?? describeVerdict(verdict, history)
+    const verdict = checkLinearizability(history, steps)
+    const words = describeMissedWrite(verdict) ?? describeVerdict(verdict, history)
     const blamed = verdict.type === 'illegal' ? verdict.longest.stuck : null
     // This finds the same object again, with the type that has its serial number.
     const stuck = operations.find((each) => each === blamed)

@@ -1,23 +1,20 @@
 import {
-  clientHistoryFrom,
-  foldClients,
-  historyUntil,
-  type ClientHistory,
-} from '../../../judge/linearizability/client-history'
+  extendWindows,
+  windowUntil,
+  type ClientWindow,
+  type LastWrites,
+} from '../../../judge/linearizability/client-windows'
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import type { World } from '../../../core/world/world'
 
-/**
- * The client history of one branch, in windows, so that memory and the time of a check stay bounded. Each window
- * begins with the committed values of its first world. The one before it stays open until the operations that
- * were pending there have ended, so each operation lies wholly in one of them.
- */
+/** The windows of one branch's client history, with what their checks have found. */
 export interface HistoryWindows {
   /** The last event that was added. */
   cursor: number
   /** Oldest first. Only the last two can be open. */
   readonly windows: HistoryWindow[]
+  /** For the window that has to begin at the cursor, if none is open. */
+  earlier?: LastWrites | undefined
 }
 
 export interface HistoryWindow {
@@ -25,10 +22,9 @@ export interface HistoryWindow {
   readonly from: number
   /** Its last event; null while it is open. */
   until: number | null
+  readonly earlier?: LastWrites
   /** Null once it is closed and checked. */
-  history: ClientHistory | null
-  /** The number of operations, with a surcharge for long values. */
-  size: number
+  content: ClientWindow | null
   /** Whether it has answers that `result` doesn't cover. */
   isDirty: boolean
   result: AnswerCheck
@@ -36,57 +32,30 @@ export interface HistoryWindow {
 
 export const nothingWrong: AnswerCheck = { wrong: [], unknown: null }
 
-export function newWindow(first: World): HistoryWindow {
-  const history = clientHistoryFrom(first)
-  return { from: first.count, until: null, history, size: 0, isDirty: false, result: nothingWrong }
+export function unchecked(content: ClientWindow): HistoryWindow {
+  const { from, until, earlier, size } = content
+  return { from, until, earlier, content, isDirty: size > 0, result: nothingWrong }
 }
 
 /** Adds the next event. A new window begins when the last one has reached `maxSize`. */
 export function addStep(all: HistoryWindows, step: RecordedStep, maxSize: number): void {
   all.cursor = step.event
-  const [previous, last] = [all.windows.at(-2), all.windows.at(-1)]
-  if (last === undefined) return
-  extend(last, step)
-  if (previous?.until === null) extend(previous, step)
-  if (step.record.type !== 'clientStep') return
-  const { world } = step.applied
-  if (previous?.until === null) {
-    if (!hasPendingSince(last.history?.first ?? world, world)) previous.until = step.event
-  } else if (last.size >= maxSize) all.windows.push(newWindow(world))
-}
-
-/** So many characters of a value count as one more operation. */
-const charactersPerOperation = 4000
-
-function extend(part: HistoryWindow, step: RecordedStep): void {
-  const history = part.history && foldClients(part.history, step)
-  if (history === part.history) return
-  part.history = history
-  for (const event of history?.last?.events ?? []) {
-    if (event.type === 'invoked') part.size += 1 + extraCost(event.operation)
-    if (event.type !== 'ended' || event.serial === 0) continue
-    part.isDirty = true
-    if (event.result.type === 'done') part.size += extraCost(event.result.reply)
+  const open = all.windows.slice(-2).filter(({ until }) => until === null)
+  const before = open.flatMap(({ content }) => content ?? [])
+  for (const [i, content] of extendWindows(before, step, maxSize).entries()) {
+    const part = open[i]
+    if (part === undefined) all.windows.push(unchecked(content))
+    else {
+      part.isDirty ||= content.history !== part.content?.history && hasAnswer(content)
+      part.content = content
+      part.until = content.until
+    }
   }
 }
 
-function extraCost(part: { readonly type: string; readonly value?: string | null }): number {
-  return (part.value?.length ?? 0) / charactersPerOperation
-}
-
-/** Whether a request that was made before the earlier world may still be answered. */
-function hasPendingSince(earlier: World, { clients, servers }: World): boolean {
-  const isClientWaiting = Object.values(clients).some(
-    ({ id, pending }) => (pending[0]?.serial ?? Infinity) < (earlier.clients[id]?.nextSerial ?? 0),
-  )
-  // Reads by hand have no client that waits for them.
-  return (
-    isClientWaiting ||
-    Object.values(servers).some(({ id, server }) => {
-      const nextRead = earlier.servers[id]?.server?.nextRead ?? 0
-      return server?.reads.some((read) => read.id < nextRead && !(read.client in clients)) === true
-    })
-  )
+/** Whether the latest record of a window has ended an operation. Serial number 0 only opens a session. */
+function hasAnswer({ history }: ClientWindow): boolean {
+  return history.last?.events.some((each) => each.type === 'ended' && each.serial > 0) === true
 }
 
 /**
@@ -97,10 +66,8 @@ export function windowsUntil(parent: HistoryWindows, event: number): HistoryWind
   const cursor = Math.min(parent.cursor, event)
   const windows = parent.windows.filter(({ until }) => until !== null && until <= cursor)
   const cut = parent.windows[windows.length]
-  if (cut?.history == null) return { cursor: cut?.from ?? cursor, windows }
-  const history = historyUntil(cut.history, cursor)
-  const last = { ...cut, until: null, history, isDirty: cut.size > 0, result: nothingWrong }
-  return { cursor, windows: [...windows, last] }
+  if (cut?.content == null) return { cursor: cut?.from ?? cursor, windows, earlier: cut?.earlier }
+  return { cursor, windows: [...windows, unchecked(windowUntil(cut.content, cursor))] }
 }
 
 /** The results of all windows. An answer that lies in two is judged by the earlier one, which knows more. */

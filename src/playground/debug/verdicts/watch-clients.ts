@@ -1,5 +1,5 @@
-import { requestsOf } from '../../../judge/linearizability/client-history'
-import { flatHistory, type HistoryOperation } from '../../../judge/linearizability/history'
+import { newWindow, operationsOf } from '../../../judge/linearizability/client-windows'
+import type { HistoryOperation } from '../../../judge/linearizability/history'
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { reasonOf } from '../../../core/lib/reason-of'
@@ -7,9 +7,9 @@ import { versionOf, type Branch, type Debugger } from '../debugger'
 import { firstEventOf } from '../../../runtime/recording/shared-run'
 import {
   addStep,
-  newWindow,
   nothingWrong,
   resultOf,
+  unchecked,
   windowsUntil,
   type HistoryWindow,
   type HistoryWindows,
@@ -115,7 +115,9 @@ async function readAll(watcher: Watcher): Promise<void> {
 async function read(watcher: Watcher, branch: Branch, all: HistoryWindows): Promise<void> {
   const { cluster, windowSize = 1000 } = watcher
   if (all.windows.at(-1)?.until !== null)
-    all.windows.push(newWindow(await readWorld(cluster, branch, all.cursor)))
+    all.windows.push(
+      unchecked(newWindow(await readWorld(cluster, branch, all.cursor), all.earlier)),
+    )
   const steps = await cluster.events(all.cursor + 1, all.cursor + readSlice, branch.id)
   if (steps[0]?.event !== all.cursor + 1) throw new Error('the events are not stored')
   for (const step of steps) if (step.event === all.cursor + 1) addStep(all, step, windowSize)
@@ -126,14 +128,9 @@ function skipUnreadable({ length }: Branch, all: HistoryWindows): void {
   for (const part of all.windows) part.until ??= all.cursor
   const unknown = `Not known: the events after ${all.cursor} were no longer stored when they were to be checked.`
   const result = { wrong: [], unknown }
-  all.windows.push({
-    from: all.cursor,
-    until: length,
-    history: null,
-    size: 0,
-    isDirty: false,
-    result,
-  })
+  all.windows.push({ from: all.cursor, until: length, content: null, isDirty: false, result })
+  // The events may have had later writes.
+  all.earlier = undefined
   all.cursor = length
 }
 
@@ -141,7 +138,7 @@ async function checkAll(watcher: Watcher): Promise<void> {
   watcher.isChecking = true
   for (let shown = shownOf(watcher); shown !== null; shown = shownOf(watcher)) {
     const { branch, all } = shown
-    for (const part of all.windows) if (part.until !== null && !part.isDirty) part.history = null
+    for (const part of all.windows) if (part.until !== null && !part.isDirty) part.content = null
     const dirty = all.windows.filter(({ isDirty }) => isDirty)
     if (dirty.length === 0) break
     const isRead = all.cursor >= branch.length
@@ -154,19 +151,18 @@ async function checkAll(watcher: Watcher): Promise<void> {
     if (isRead) watcher.caughtUp = versionOf(branch)
     publish(watcher)
     // An open window is checked again and again, so a large one less often.
-    await afterMs(Math.min(slowMs / 2, dirty[0]?.size ?? 0))
+    await afterMs(Math.min(slowMs / 2, dirty[0]?.content?.size ?? 0))
   }
   watcher.isChecking = false
 }
 
 async function checkWindow({ check }: Watcher, part: HistoryWindow): Promise<void> {
-  const { history } = part
-  if (history === null) return
+  const { content } = part
+  if (content === null) return
   try {
-    const { initial, requests: operations } = requestsOf(history)
-    part.result = await check(flatHistory({ initial, operations }))
+    part.result = await check(operationsOf(content))
   } catch (error) {
     part.result = { ...part.result, unknown: `Not known: ${reasonOf(error)}` }
   }
-  part.isDirty = part.history !== history
+  part.isDirty = part.content?.history !== content.history
 }
