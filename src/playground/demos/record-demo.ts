@@ -1,3 +1,4 @@
+import { entries } from '../../core/lib/persistent-map'
 import { worldHash } from '../../core/world/hash'
 import type { RecordedStep } from '../../core/world/recorded-step'
 import type { World } from '../../core/world/world'
@@ -123,14 +124,24 @@ function framesOf(
   const { said, first } = recording
   return said.map(({ event, sentence }, i) => {
     const since = said[i - 1]?.event ?? first.count
+    const world = worldAt(recording, event)
     return {
       isOtherEnding,
-      world: worldAt(recording, event),
+      world,
       before: event === since ? null : worldAt(recording, since),
-      subject: subjectBetween(substeps, since, event),
+      subject: withLateVotes(subjectBetween(substeps, since, event), world),
       sentence,
     }
   })
+}
+
+/** A frame shows who has voted. Once all these votes have arrived, the winner's count must agree with them. */
+function withLateVotes(subject: Subject | undefined, { inFlight }: World): Subject | undefined {
+  if (subject?.type !== 'election') return subject
+  const isVoting = [...entries(inFlight)].some(
+    ([, { message }]) => message.type === 'RequestVoteResponse' && message.voteGranted,
+  )
+  return { ...subject, countsLateVotes: !isVoting }
 }
 
 /** The subject of the story's last step between two events. Without any step, an entry that was on its way still is. */

@@ -51,7 +51,13 @@ export interface StoryStep {
 
 /** What a step is about, so that its picture can show the votes, copies and messages. It began at the event `from`. */
 export type Subject = { readonly from: number } & (
-  | { readonly type: 'election'; readonly term: number; readonly candidacies: readonly Candidacy[] }
+  | {
+      readonly type: 'election'
+      readonly term: number
+      readonly candidacies: readonly Candidacy[]
+      /** Whether the winner's count includes the votes that came after its win. */
+      readonly countsLateVotes?: boolean
+    }
   | {
       readonly type: 'entry'
       readonly leader: ServerId

@@ -48,6 +48,13 @@ async function choose(app: OpenedApp, menu: string, item: string): Promise<void>
 }
 
 describe('a demo', () => {
+  it('counts as many votes for a winner as it shows', async () => {
+    await openAt('figure-8', 4)
+    const words = textsOf('[data-words]')
+    expect(words.filter((text) => /^voted for\sS5/u.test(text))).toHaveLength(3)
+    expect(words.join()).toContain('won with 4 of 5 votes')
+  })
+
   it('opens on its question, with a bar, What if… and two keys, and ends on its answer', async () => {
     const app = await openAt('write', 0)
     expect(stepRow()).toBe('1 of 6 | What if… | (Back) | Next')

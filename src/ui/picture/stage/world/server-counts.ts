@@ -62,7 +62,8 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
     return null
   // A later vote may still be lost, and a step's sentence names the votes at the moment of the win.
   const isWin = isLeader && (spec.isBoard === true || subject !== undefined)
-  const voters = isWin ? {} : world.servers
+  const countsLateVotes = subject?.type === 'election' && subject.countsLateVotes === true
+  const voters = isWin && !countsLateVotes ? {} : world.servers
   const tally = tallyOf(slot, voters)
   if (tally === '') return null
   const text = isWin ? `won with ${tally} votes` : `${tally} votes`
