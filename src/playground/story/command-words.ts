@@ -37,12 +37,17 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
   return { kind, ...(result === null ? openWords(episode) : endWords(command, result)) }
 }
 
-/** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
+/** A command with its verb, and what tells a read from others of its key. */
 export function fullName(command: Command): string {
   const { operation } = command
   if (isRead(command) && command.mode === 'local') return `${describeOperation(operation)} (local)`
   if (isRead(command) && command.ordinal > 1)
     return `${describeOperation(operation)} (no. ${command.ordinal})`
+  return commandInWords(operation)
+}
+
+/** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
+export function commandInWords(operation: Operation): string {
   const isShort = ['put', 'get', 'delete'].includes(operation.type)
   return isShort ? describeOperation(operation) : inQuotes(operation)
 }
@@ -262,10 +267,6 @@ function readWords(command: Command, result: Done): Words {
     const pending = latest.isPending ? ', but had no reply yet' : ''
     const sentence = `${server} has replied ${answer}${how}. That is stale. ${truth} was committed before the read was sent${pending}.`
     return { title: `${title}, which is stale`, sentence }
-  }
-  if (command.lostWrite !== null) {
-    const sentence = `${server} has replied ${answer}. That is wrong. ${commandName(command.lostWrite)} was committed and confirmed before the read was sent, but ${server}’s log lacks it.`
-    return { title: `${title}, which is wrong`, sentence }
   }
   // Without this, the answer would look stale after the step of the write.
   const overlap =

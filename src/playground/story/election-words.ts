@@ -81,14 +81,23 @@ function momentWords(election: Election): Words {
   }
   const handOver = handOverTo(election, servers)
   const cause = handOver === undefined ? failedTermsText(election) : `${handOver.text}.`
-  const asking =
-    cause === null
-      ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
-      : `${cause} ${title}.`
+  const asking = cause === null ? timeoutText(election, servers, wanted) : `${cause} ${title}.`
   const refusal = isPreVote ? refusalOf(askers) : null
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
   const sentence = `${asking}${behindText(term, election.openTerms)}${refusal === null ? '' : ` ${refusal.text}.`}${effect}`
   return { title: `${handOver?.label ?? ''}${title}`, sentence }
+}
+
+/** A timeout is told once. A server that has asked before may be frozen by now. */
+function timeoutText(election: Election, servers: readonly string[], wanted: string): string {
+  const fresh = servers.filter((server) => !isTimeoutTold(election, server))
+  return fresh.length === 0
+    ? `${doing(servers, 'has', 'have')} asked ${wanted}.`
+    : `${doing(fresh, 'times out and asks', 'time out and ask')} ${wanted}.`
+}
+
+function isTimeoutTold({ timedOut = [], term }: Election, server: string): boolean {
+  return timedOut.some((each) => each.server === server && each.term === term)
 }
 
 /** Says so if a later term has a candidate, as a sentence after a space. */
@@ -198,14 +207,15 @@ function splitWords(rivals: readonly Candidacy[], term: number, deposed: string 
   return { title, sentence: `${title}: ${tallies}.${cause}${losses}${end}` }
 }
 
-/** The votes that the network has cost these candidates, as sentences after a space. */
+/** The votes that a crash or the network has cost these candidates, as sentences after a space. */
 function lossText(rivals: readonly Candidacy[]): string {
   const voters = Object.keys(rivals[0]?.ballots ?? {})
   const answers = (voter: string) => rivals.map(({ ballots }) => ballots[voter]?.type)
-  const lost = voters.filter((voter) => answers(voter).includes('voteLost'))
+  const lost = voters.filter((voter) => rivals.some(({ ballots }) => isLostVote(ballots[voter])))
   const unasked = voters.filter((voter) => answers(voter).every((type) => type === 'requestLost'))
   const votes = lost.length === 1 ? `${lost[0]}’s vote is` : `The votes of ${listed(lost, 5)} are`
   return [
+    ...rivals.flatMap((each) => missedVotesText(each) ?? []).map((text) => ` ${text}.`),
     lost.length === 0 ? '' : ` ${votes} lost.`,
     unasked.length === 0 ? '' : ` No request reaches ${listed(unasked, 5)}.`,
   ].join('')
@@ -262,7 +272,8 @@ function winSentence(election: Election, won: Win): string {
     return `${handOver.text}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
   const failed = failedTermsText(election)
   if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
-  return !candidacies.some((each) => each.server === server && each.term === term)
+  const isSeen = candidacies.some((each) => each.server === server && each.term === term)
+  return !isSeen || isTimeoutTold(election, server)
     ? `${server} ${wins}.${effect}`
     : `${server} times out, asks for votes and ${wins}.${effect}`
 }
@@ -305,7 +316,7 @@ export function failedTermsText(election: Election): string | null {
   const crashText = ({ server }: Candidacy) =>
     isUp(server, election) ? null : `${server} has crashed, and ${noWinner}.`
   if (yet === '' && chosen && !hasMajority(chosen, isKept))
-    return crashText(chosen) ?? `A vote is lost, and ${noWinner}.`
+    return crashText(chosen) ?? `${missedVotesText(chosen) ?? 'A vote is lost'}, and ${noWinner}.`
   if (yet === '' && isSplitVote(rivals)) return `The votes split, so ${noWinner}.`
   const refusal = refusalOf(earlier)
   const loser = earlier.length === 1 && chosen === undefined ? earlier[0] : undefined
@@ -313,6 +324,18 @@ export function failedTermsText(election: Election): string | null {
     return `${loser.server} ${yet === '' ? 'does not win' : 'has not won'} term ${firstTerm}${yet}: ${refusal.text}.`
   const trouble = troubleText(election, firstTerm, firstTerm)
   return (loser && crashText(loser)) ?? `${capital(noWinner)}.${trouble}`
+}
+
+/** Null unless a candidate has missed a vote because of its own crash. */
+function missedVotesText({ server, ballots }: Candidacy): string | null {
+  const hasCrashed = Object.values(ballots).some(
+    (each) => each.type === 'voteLost' && each.isCandidateDown,
+  )
+  return hasCrashed ? `${server} was down when its votes came` : null
+}
+
+function isLostVote(ballot: Ballot | undefined): boolean {
+  return ballot?.type === 'voteLost' && !ballot.isCandidateDown
 }
 
 /** What the network has done to the elections of some terms, as a sentence after a space. */
@@ -326,7 +349,7 @@ function troubleText(election: Election, firstTerm: number, lastTerm: number): s
   const lost = candidacies
     .filter(isInRange)
     .flatMap(({ ballots }) => Object.values(ballots))
-    .filter(({ type }) => type === 'requestLost' || type === 'voteLost')
+    .filter((ballot) => ballot.type === 'requestLost' || isLostVote(ballot))
   return lost.length > 1 ? ' Requests or votes are lost.' : ''
 }
 
@@ -343,7 +366,8 @@ function stuckWords(episode: EpisodeOf<'stuck'>): StepWords {
   const anyTry =
     minority.length > servers.length ? `new try by ${listed(minority.toSorted(), 9)}` : 'try'
   const reaches = `${servers.length === 1 ? '' : 'each '}${contactText(reach, servers)}`
-  const so = isAlone(reach, servers) ? 'Without a majority,' : `That is ${noMajority(reach)}, so`
+  const lack = isAlone(reach, servers) ? 'Without a majority,' : `That is ${noMajority(reach)}, so`
+  const so = episode.isQuorumWeak ? 'That is too few even with the rule off, so' : lack
   return {
     kind: 'election',
     title: `${doing(servers, 'asks', 'ask')} for ${wanted}, but cannot win`,
@@ -454,7 +478,13 @@ function ballotWords(ballot: Ballot | undefined, voter: string, isOver: boolean)
       return words('no', cell, `had ${heard} too recently to vote`)
     }
     case 'voteLost':
-      return words('missing', 'yes, but lost', ...saidYes('was lost', 'were lost'))
+      return ballot.isCandidateDown
+        ? words(
+            'missing',
+            'yes, but the candidate was down',
+            'said yes, but the candidate was down',
+          )
+        : words('missing', 'yes, but lost', ...saidYes('was lost', 'were lost'))
     case 'requestLost':
       return words('missing', 'request lost', 'never got the request')
     case 'down':

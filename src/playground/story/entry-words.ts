@@ -16,6 +16,7 @@ export const entryWords = {
   members: membersWords,
   refusal: refusalWords,
   commitWaits: commitWaitsWords,
+  lateEntries: lateEntriesWords,
 }
 
 function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
@@ -166,6 +167,14 @@ export function jointBeginsText({
 function refusalWords({ server, ask, because }: EpisodeOf<'refusal'>): StepWords {
   const title = `${server} refuses to ${describeAdminRequest(ask)}`
   return { kind: 'members', title, sentence: `${title}, because ${describeRefusal(because)}.` }
+}
+
+function lateEntriesWords(episode: EpisodeOf<'lateEntries'>): StepWords {
+  const { servers, leader, term, currentTerm, writes } = episode
+  const what = writes.count === 0 ? 'late message' : `copy of ${writesText(writes)}`
+  const title = `${doing(servers, 'refuses', 'refuse')} ${leader}’s ${what}`
+  const sentence = `${title}, because it is from term ${term}. ${doing(servers, 'is', 'are')} already in term ${currentTerm}.`
+  return { kind: 'outcome', title, sentence }
 }
 
 function commitWaitsWords(episode: EpisodeOf<'commitWaits'>): StepWords {

@@ -14,6 +14,7 @@ import type { DiskFault } from '../../core/server/disk-fault'
 import type { Message } from '../../core/server/messages'
 import { sentIn } from '../../core/server/sent-command'
 import { singleFaultsOf } from '../../core/world/suffered-fault'
+import type { SelfStop } from './facts/fact'
 import type { EpisodeOf } from './plot/episodes'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
@@ -30,10 +31,14 @@ export const faultWords = {
 }
 
 function crashWords(episode: EpisodeOf<'crash'>): StepWords {
-  const { servers, leader, failure, fault, unsavedTerm } = episode
+  const { servers, leader, failure, selfStop, fault, unsavedTerm } = episode
   const kind = 'fault'
   const crashes = doing(servers, 'crashes', 'crash')
   const subject = servers.length === 1 && leader !== null ? `The leader ${crashes}` : crashes
+  if (failure !== null && selfStop !== null) {
+    const title = `${servers[0]} stops itself`
+    return { kind, title, sentence: `${title}, because ${selfStopText(selfStop, failure)}.` }
+  }
   if (failure !== null) return { kind, title: crashes, sentence: `${subject}. ${failure}` }
   if (fault !== null) {
     const isHarmless = fault.type === 'loseEntries' && fault.count === 0
@@ -46,6 +51,17 @@ function crashWords(episode: EpisodeOf<'crash'>): StepWords {
       ? ''
       : ` It was still writing term ${unsavedTerm} to its disk.`
   return { kind, title: subject, sentence: `${subject}.${unsaved} ${runningText(episode)}` }
+}
+
+function selfStopText(stop: SelfStop, failure: string): string {
+  switch (stop.type) {
+    case 'secondLeader':
+      return `it leads term ${stop.term} and hears that ${stop.leader} does too. Raft allows one leader in a term`
+    case 'committedEntry':
+      return `${stop.leader} tells it to replace the committed entry at index ${stop.index}. Raft never allows that`
+    case 'error':
+      return `one of its own checks has failed: “${failure}”`
+  }
 }
 
 function runningText({ running, connected, areDisksWhole }: EpisodeOf<'crash'>): string {

@@ -1007,7 +1007,7 @@ it('a refusal that arrives after its server has won does not say that it does no
       "A partition splits the network. S1 still leads, but reaches no other voter.",
       "S2 times out and asks for votes in term 2.",
       "A client sends get x to S2.",
-      "S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S1 does not know, and still acts as leader.",
+      "S2 wins term 2 with 2 of 3 votes. S1 does not know, and still acts as leader.",
       "S2 has refused get x, because it was not the leader. It knew no leader.",
     ]
   `)

@@ -1,6 +1,8 @@
 import { count } from '../../core/explain/words'
 import { weakMemoize } from '../../core/lib/memoize'
+import type { WrongAnswer } from '../../judge/linearizability/wrong-answers'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
+import { wrongAnswersOf } from './timeline/answers'
 import { lastRealEvent, type Forecast } from './timeline/forecast'
 import { lastPlot } from './timeline/plot-versions'
 import type { Violation } from './timeline/mark'
@@ -11,11 +13,13 @@ import { entryWords } from './entry-words'
 import { commitOf } from './facts/command-kinds'
 import { faultWords } from './fault-words'
 import { bridgeWords, healWords, linksWords } from './links-words'
+import { causesFirst } from './causes-first'
 import { withMistake } from './mistake-steps'
 import { extentOf, stageOf } from './stages'
 import type { StepWords, StoryStep } from './story-step'
 import { isUnderWay, subjectOf, substepsOf } from './substeps'
 import { violationWords } from './violation-words'
+import { withWrongAnswers } from './wrong-answer-steps'
 
 /** Two sentences of the same moment are both said up to this length. */
 const longestJoined = 130
@@ -23,11 +27,12 @@ const longestJoined = 130
 interface Told {
   readonly violations: Timeline['violations']
   readonly mistakes: Timeline['mistakes']
+  readonly wrong: readonly WrongAnswer[]
   readonly steps: readonly StoryStep[]
 }
 
 type Story = readonly StoryStep[]
-type Sources = Pick<Timeline, 'plot' | 'violations' | 'mistakes' | 'forecast'>
+type Sources = Pick<Timeline, 'plot' | 'violations' | 'mistakes' | 'answers' | 'forecast'>
 
 const stories = new WeakMap<Episodes, Told>()
 const toldEpisodes = new WeakMap<Episode, StoryStep>()
@@ -55,11 +60,18 @@ export function storyOf(sources: Sources): readonly StoryStep[] {
   return story
 }
 
-function stepsSoFar({ plot, violations, mistakes }: Sources): Story {
-  const { episodes } = lastPlot(plot)
-  const cached = stories.get(episodes)
-  if (cached?.violations === violations && cached.mistakes === mistakes) return cached.steps
-  const all = withHeals(episodes, violationSteps(violations, episodes))
+function stepsSoFar({ plot, violations, mistakes, answers }: Sources): Story {
+  const latest = lastPlot(plot).episodes
+  const wrong = wrongAnswersOf(answers)
+  const cached = stories.get(latest)
+  if (cached?.violations === violations && cached.mistakes === mistakes && cached.wrong === wrong)
+    return cached.steps
+  const episodes = causesFirst(plot, [...violations, ...wrong])
+  const broken = violationSteps(violations, episodes)
+  const all = [
+    ...withWrongAnswers(withHeals(episodes, [...broken, ...wrong]), wrong, episodes),
+    ...broken,
+  ]
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const told = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
@@ -74,7 +86,7 @@ function stepsSoFar({ plot, violations, mistakes }: Sources): Story {
     (marked, mistake) => withMistake(marked, mistake, violations),
     told,
   )
-  stories.set(episodes, { violations, mistakes, steps })
+  stories.set(latest, { violations, mistakes, wrong, steps })
   return steps
 }
 
@@ -130,17 +142,20 @@ export function stepAt(story: readonly StoryStep[], event: number): number {
   return story.findLastIndex((step) => step.event <= event)
 }
 
-/** The steps of the episodes, and then the violations. A heal is one step with the old leader's step-down. */
-function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readonly StoryStep[] {
+/** The steps of the episodes. A heal is one step with the old leader's step-down. */
+function withHeals(
+  episodes: Episodes,
+  symptoms: readonly Pick<StoryStep, 'event'>[],
+): readonly StoryStep[] {
   const steps = stepsOf(episodes)
   const healed = episodes.flatMap((heal, i) => {
     const end = episodes[i + 1]
     if (heal.type !== 'links' || end?.type !== 'stepDown' || end.because !== 'higherTerm') return []
     const isHeal = heal.before.cuts.length > 0 && heal.after.cuts.length === 0
-    // The heal stays apart if a violation would then come before it, or if another step has the same moment.
+    // The heal stays apart if a violation or a wrong answer would then come before it, or if another step has the same moment.
     const isCrowded =
       episodes[i + 2]?.event === end.event ||
-      violations.some(({ event }) => heal.event <= event && event <= end.event)
+      symptoms.some(({ event }) => heal.event <= event && event <= end.event)
     return isHeal && !isCrowded ? [{ heal, end }] : []
   })
   const parts = new Set(healed.flatMap(({ heal, end }) => [heal.key, end.key]))
@@ -149,7 +164,6 @@ function withHeals(episodes: Episodes, violations: readonly StoryStep[]): readon
     ...healed.map(({ heal, end }) =>
       healedStep(stepOf(heal, episodes), stepOf(end, episodes), healWords(end)),
     ),
-    ...violations,
   ]
 }
 

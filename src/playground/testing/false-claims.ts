@@ -99,6 +99,10 @@ const claims: readonly Claim[] = [
     ({ world }, id) => raftOf(world, id)?.role.type === 'leader',
   ],
   [
+    /(S\d) (?:is|are) already in term (\d+)/u,
+    ({ world }, id, term) => raftOf(world, id)?.currentTerm === Number(term),
+  ],
+  [
     /(S\d) does not know, and still acts/u,
     ({ world }, id) => world.servers[serverId(id)]?.status === 'up',
   ],

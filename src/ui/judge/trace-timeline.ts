@@ -1,5 +1,6 @@
 import { append, emptyList } from '../../core/lib/persistent-list'
 import type { Stretch, TimelineMark } from '../../playground/story/timeline/mark'
+import { noAnswers } from '../../playground/story/timeline/answers'
 import { noPlot } from '../../playground/story/timeline/plot-versions'
 import type { Timeline } from '../../playground/story/timeline/timeline-data'
 import { unobserved, type TraceRun } from '../../judge/trace-run/trace-run'
@@ -53,6 +54,7 @@ export function traceTimeline({ servers, steps }: TraceRun): Timeline {
       .filter(({ mark }) => mark === 'forbidden')
       .map(({ event }) => ({ type: 'violation', event, invariant: 'a rule' })),
     mistakes: [],
+    answers: noAnswers,
     plot: noPlot,
     samples: emptyList(),
     sampledEvery: 1,

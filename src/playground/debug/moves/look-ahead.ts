@@ -7,9 +7,9 @@ import { stepWhile } from './run-until'
 
 /** The live branch, with its forecast if it has one. */
 export function knownRun(context: DebuggerContext, forecast = forecastOf(context)): KnownRun {
-  const { violations, mistakes } = context.tree.branch(context.live).timeline
+  const { violations, mistakes, answers } = context.tree.branch(context.live).timeline
   const { world, plot } = forecast
-  return { world, plot, story: storyOf({ plot, violations, mistakes }) }
+  return { world, plot, story: storyOf({ plot, violations, mistakes, answers }) }
 }
 
 /** Whether the live servers have done what was foreseen so far. */

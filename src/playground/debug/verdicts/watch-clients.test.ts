@@ -7,6 +7,7 @@ import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import type { Request } from '../../../core/world/request'
+import { storyOf } from '../../story/story'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { firstCommits } from '../../testing/shared-runs'
@@ -111,6 +112,20 @@ describe('the verdict on what clients saw', () => {
     expect(await verdict()).toEqual(holds)
     await submit(cluster, read)
     expect((await verdict()).wrong).toHaveLength(1)
+  })
+
+  it('finds a read that misses a write which was lost many windows before, as the story does', async () => {
+    const cluster = openEmpty()
+    const verdict = watch(cluster, { windowSize: 3 })
+    const loss = 'crash S2 erase\nrestart S2\npart S1|S2,S3\ncrash S1\ntimeout S3\nsettle'
+    await play(cluster, `${lagging.replace('\n', '\nopt noop=true\n')}${loss}`)
+    for (let i = 0; i < 110; i++) await submit(cluster, { type: 'increment', key: 'n', by: 1 })
+    expect(await verdict()).toEqual(holds)
+    await submit(cluster, { type: 'get', key: 'x' })
+    const sentence = 'read x as absent after A was told that x=1 is done.'
+    expect((await verdict()).wrong).toMatchObject([{ sentence: expect.stringContaining(sentence) }])
+    const { timeline } = cluster.state().branches.at(-1) ?? expect.unreachable()
+    expect(storyOf(timeline).at(-1)?.sentence).toContain(sentence)
   })
 
   it('is not known if the checker fails', async () => {

@@ -1,6 +1,6 @@
 import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
-import { definitionOf, type Operation } from '../../../core/kv/operation'
+import { definitionOf, type Operation, type Reply } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
 import { commitRules, readRules, type ReadMode } from '../../../core/raft/index'
 import type {
@@ -21,7 +21,6 @@ import { recounted } from './copies'
 import { noteDetail } from './details'
 import type { Command, Counts, Obstacle, Read, Write } from './fact'
 import { joinsLoad } from './load'
-import { lostWriteOf, rememberConfirmed, valueAfter } from './lost-writes'
 import { note, noteCounts, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 import { newRead } from './reads'
@@ -187,7 +186,6 @@ const unanswered = {
   answer: null,
   result: null,
   overlapping: null,
-  lostWrite: null,
 } as const
 
 /** A key's committed value: that of the server that has applied the most, or of a later write whose leader has crashed. */
@@ -200,6 +198,12 @@ function latestValue({ world, known }: Observer, key: string): Read['latest'] {
   const index = Math.max(ahead.lastApplied, entry?.index ?? 0)
   const value = index > ahead.lastApplied ? written : (get(ahead.store.values, key) ?? null)
   return { index, value, isPending: result === null && written === value }
+}
+
+/** The value that a write leaves under its key. */
+function valueAfter(operation: Operation, reply: Reply | null): string | null {
+  if (operation.type === 'put') return operation.value
+  return reply?.type === 'ok' && operation.type !== 'delete' ? reply.value : null
 }
 
 /** The commands that have written a key, in the order of the log. */
@@ -227,10 +231,8 @@ function obstacleFor(world: World, { mode, server, asked }: Sent): Obstacle | nu
 
 function end(observer: Observer, command: Command): void {
   const overlapping = missedWrite(observer, command)
-  const lostWrite = lostWriteOf(observer, command)
-  rememberConfirmed(observer, command)
   const ended = isWrite(command) ? recounted(observer.world, command) : command
-  noteCommand(observer, 'ended', { ...ended, overlapping, lostWrite })
+  noteCommand(observer, 'ended', { ...ended, overlapping })
 }
 
 /** The first write that a read misses, of those that were committed after it was sent. */

@@ -15,7 +15,6 @@ import {
 import { forwardOf, isRead, isWrite } from './command-kinds'
 import { noteDetail } from './details'
 import type { Command, CommandStage, Write } from './fact'
-import { rememberWrite } from './lost-writes'
 import { note, remember, type Observer, type StepObserver } from './observer'
 import { reachOf } from './reach'
 
@@ -155,7 +154,6 @@ function afterExecution(observer: StepObserver, execution: DecisionOf<'applied'>
   const trigger = commit && decisions[decisions.indexOf(commit) - 1]
   const configuration = configurationAt(raft, decisions, commit ?? execution)
   const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
-  if (!isRetry) rememberWrite(observer, open, entry, reply)
   const committed = [open, ...storedIn(observer, 1, raft.commitIndex)]
   const waiting = known.commands
     .filter(isWrite)

@@ -73,15 +73,20 @@ function noteBallot(observer: Observer, campaign: Campaign, voter: ServerId, bal
   noteNews(observer, { type: 'ballot', server, term, isPreVote, voter, ballot })
 }
 
-/** Notes a request for a vote, or a vote, that will not arrive. */
-export function afterLoss(observer: Observer, message: Message): void {
+/** Notes a request for a vote, or a vote, that will not arrive. If its receiver was down, the network is not to blame. */
+export function afterLoss(observer: Observer, message: Message, isReceiverDown: boolean): void {
   const isPreVote = message.type === 'PreVote' || message.type === 'PreVoteResponse'
   if (message.type === 'RequestVote' || message.type === 'PreVote') {
     const { from: server, to, term } = message
-    noteBallot(observer, { server, term, isPreVote }, to, { type: 'requestLost' })
+    noteBallot(observer, { server, term, isPreVote }, to, {
+      type: isReceiverDown ? 'down' : 'requestLost',
+    })
   } else if ('voteGranted' in message && message.voteGranted) {
     const { from, to: server, term } = message
-    noteBallot(observer, { server, term, isPreVote }, from, { type: 'voteLost' })
+    noteBallot(observer, { server, term, isPreVote }, from, {
+      type: 'voteLost',
+      isCandidateDown: isReceiverDown,
+    })
   }
 }
 
@@ -153,7 +158,8 @@ function afterCandidacy(
     const isOutdated =
       (raft.configurations.at(-1)?.index ?? 0) < members.index &&
       digest(votersOf(reach.configuration)) !== digest(votersOf(members.configuration))
-    const stuck = { servers: [server], minority, isPreVote, reach, isOutdated }
+    const isQuorumWeak = !raft.rules.majorityElects
+    const stuck = { servers: [server], minority, isPreVote, reach, isOutdated, isQuorumWeak }
     return note(observer, { type: 'stuck', ...stuck }, isAct)
   }
   const firstBallot = (id: ServerId): Ballot => ({
@@ -186,7 +192,12 @@ function afterWin(
   const electors = votersOf(currentConfiguration(raft)).filter(hasVoted)
   noteNews(observer, { type: 'won', server, term, votes, voters, electors, isMajority, oldLeader })
   if (term >= observer.known.ledTerm)
-    remember(observer, { ledTerm: term, lastLeader: server, leader: server })
+    remember(observer, {
+      ledTerm: term,
+      lastLeader: server,
+      leader: server,
+      lastWinAt: observer.world.at,
+    })
 }
 
 function afterStepDown(observer: StepObserver, decision: DecisionOf<'becameFollower'>): void {

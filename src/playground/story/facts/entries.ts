@@ -263,7 +263,7 @@ function newWritesIn(log: Log, fromIndex: number, toIndex: number): Writes {
   return writesOf(commands.filter(({ index }) => index >= fromIndex))
 }
 
-function writesOf(commands: readonly { readonly operation: Operation }[]): Writes {
+export function writesOf(commands: readonly { readonly operation: Operation }[]): Writes {
   return { count: commands.length, first: commands.slice(0, 2).map(({ operation }) => operation) }
 }
 

@@ -104,6 +104,8 @@ export type Incident =
       readonly minority: readonly ServerId[]
       /** Whether they have missed a change of the voters. */
       readonly isOutdated: boolean
+      /** Whether a rule is off, so that fewer votes than a majority would win. */
+      readonly isQuorumWeak: boolean
     }
   /** A new server starts during a partition, with links to all of its sides. */
   | { readonly type: 'bridge'; readonly server: ServerId; readonly sides: number }
@@ -199,6 +201,15 @@ export type Incident =
       /** Whether the server has a later change in its log already. */
       readonly isSuperseded: boolean
     })
+  /** Servers refuse a message that a leader has sent in an earlier term. */
+  | {
+      readonly type: 'lateEntries'
+      readonly servers: readonly ServerId[]
+      readonly leader: ServerId
+      readonly term: number
+      readonly currentTerm: number
+      readonly writes: Writes
+    }
   /** A server refuses a change of members or a handover. */
   | {
       readonly type: 'refusal'
@@ -223,6 +234,8 @@ export interface Crash {
   readonly servers: readonly ServerId[]
   readonly leader: ServerId | null
   readonly failure: string | null
+  /** Null unless the server has stopped itself. */
+  readonly selfStop: SelfStop | null
   readonly fault: DiskFault | null
   /** A new term that the server was still writing to its disk. */
   readonly unsavedTerm: number | null
@@ -236,6 +249,12 @@ export interface Crash {
   readonly lastIndex: number
   readonly lastWrite: Operation | null
 }
+
+/** A server stops at what cannot happen in Raft: a second leader of its term, or the replacement of a committed entry. */
+export type SelfStop =
+  | { readonly type: 'secondLeader'; readonly leader: ServerId; readonly term: number }
+  | { readonly type: 'committedEntry'; readonly leader: ServerId; readonly index: number }
+  | { readonly type: 'error' }
 
 export type Settings = Pick<World, 'options' | 'rules'>
 
@@ -345,8 +364,6 @@ interface Exchange {
   readonly result: ClientResult | null
   /** A write that a read misses, and that was committed after the read was sent. */
   readonly overlapping: Operation | null
-  /** A write that a read misses although its client had the reply before, because the server's log lacks it. */
-  readonly lostWrite: Operation | null
 }
 
 /** A command that becomes an entry. A get that goes through the log is one too. */
@@ -476,7 +493,9 @@ export type Ballot =
   | VoteRefusal
   /** The vote is given, but not counted yet. `log` says how the candidate's log compares with the voter's. It is null if a rule or a disk fault may have spoiled the voter's checks. */
   | { readonly type: 'granted'; readonly log: 'laterTerm' | 'upToDate' | null }
-  | { readonly type: 'counted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
+  /** The vote never arrives: the network has lost it, or its candidate has crashed. */
+  | { readonly type: 'voteLost'; readonly isCandidateDown: boolean }
+  | { readonly type: 'counted' | 'unanswered' | 'down' | 'requestLost' }
 
 export type Counted =
   | 'writes'

@@ -48,8 +48,6 @@ export function countWrite(observer: Observer, execution: DecisionOf<'applied'>)
   const { lastExecuted, isCounting } = observer.known
   if (kind !== 'write') return
   const isCounted = isCounting && !isRetry && findCommand(observer, client, serial) === undefined
-  // Its key is not known, so it may have replaced any value.
-  if (isCounted && observer.known.written.length > 0) remember(observer, { written: [] })
   if (index <= lastExecuted) return
   remember(observer, { lastExecuted: index })
   if (isCounted) noteCounts(observer, { writes: 1 })

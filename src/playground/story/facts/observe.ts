@@ -22,11 +22,15 @@ import {
   afterReturn,
   rememberFaultyDisks,
 } from './faults'
+import { afterRefusal } from './late-entries'
 import { countWrite } from './load'
 import { followMembers } from './members'
 import { noteAct, noteCounts, nothingKnown, remember, type Observer } from './observer'
 import { latestLeader } from './reach'
 import { afterWaitingReads, followReads } from './reads'
+import { selfStopOf } from './self-stop'
+
+const maxReleased = 32
 
 /** Takes in the world that a run begins with. */
 export function observeStart(observer: Observer): void {
@@ -72,9 +76,10 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
       return afterDiskMode(observer)
     case 'discard':
       for (const { message, to, isStray } of taken) {
-        afterLoss(observer, message)
+        const isDown = isServer(to) && world.servers[to]?.server === null
+        afterLoss(observer, message, isDown || isStray)
         // A message to a crashed server would have been lost anyway.
-        if (isServer(to) && world.servers[to]?.server === null) continue
+        if (isDown) continue
         // A stray message was sent while its server was down, so the crash explains its loss.
         if (!isStray) afterClientLoss(observer, message)
         if (record.reason !== 'byHand') continue
@@ -90,6 +95,10 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
     case 'hold':
     case 'release':
     case 'duplicate': {
+      if (record.type === 'release')
+        remember(observer, {
+          released: [...observer.known.released, record.message].slice(-maxReleased),
+        })
       const message = get(world.inFlight, record.message)?.message
       if (message) noteAct(observer, { type: 'byHand', action: record.type, message, count: 1 })
       return
@@ -119,7 +128,6 @@ export function observeJump(observer: Observer, skipped: number): void {
   // Meanwhile, a command, a change or a handover may have ended.
   remember(observer, {
     commands: [],
-    written: [],
     changes: [],
     successors: {},
     latest: {},
@@ -137,9 +145,18 @@ export function observeJump(observer: Observer, skipped: number): void {
 }
 
 function afterStep(base: Observer, { server, inputs }: StepReport, applied: Applied): void {
-  const { world, decisions, sent, lost } = applied
-  const raft = world.servers[server]?.server?.raft
-  if (raft === undefined) return
+  const { world, decisions, sent, lost, taken } = applied
+  const slot = world.servers[server]
+  if (slot?.server == null) return
+  const { raft } = slot.server
+  // Only a step that has thrown leaves the server as it was, without a failure of its own.
+  if (slot.failure !== null && slot.server.failure === null) {
+    const stop = selfStopOf(
+      raft,
+      taken.map(({ message }) => message),
+    )
+    remember(base, { selfStops: { ...base.known.selfStops, [server]: stop } })
+  }
   // Not a copy: what is remembered must reach the caller's observer.
   const observer = Object.assign(base, { raft, decisions, sent, lost })
   let isSnapshotAsked = false
@@ -157,11 +174,12 @@ function afterStep(base: Observer, { server, inputs }: StepReport, applied: Appl
     followEntries(observer, decision)
     followMembers(observer, decision)
     followRepairs(observer, decision)
+    if (decision.type === 'appendRefused') afterRefusal(observer, decision, taken)
   }
   afterWaitingReads(observer)
   afterSending(observer)
   for (const { message } of lost) {
-    afterLoss(observer, message)
+    afterLoss(observer, message, false)
     afterClientLoss(observer, message)
   }
   afterReplies(observer)

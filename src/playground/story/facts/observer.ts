@@ -6,6 +6,7 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { defaultLinks, type LinkRules } from '../../../core/server/links'
+import type { MessageId } from '../../../core/server/messages'
 import type { Applied } from '../../../core/world/applied'
 import type { World } from '../../../core/world/world'
 import { causesOf, withLatest, type Latest } from './causes'
@@ -16,6 +17,7 @@ import type {
   Fact,
   Happening,
   MembersChange,
+  SelfStop,
   Settings,
   Successors,
 } from './fact'
@@ -38,8 +40,6 @@ export interface StepObserver extends Observer, Pick<Applied, 'decisions' | 'sen
 export interface Known {
   /** The commands that are followed one by one, and a few that have ended. */
   readonly commands: readonly Command[]
-  /** The last write of each of the latest keys. */
-  readonly written: readonly LastWrite[]
   readonly latest: Latest
   readonly streak: Streak
   /** The event of the user's last act that was no command. */
@@ -68,7 +68,13 @@ export interface Known {
   readonly ledTerm: number
   readonly lastLeader: ServerId | null
   readonly leader: ServerId | null
+  /** The world time of that win. */
+  readonly lastWinAt: number
   readonly successors: Successors
+  /** The ids of the latest messages that the user has released. */
+  readonly released: readonly MessageId[]
+  /** Why each server's latest step has thrown, until its crash is told. */
+  readonly selfStops: Readonly<Partial<Record<ServerId, SelfStop | null>>>
   /** The highest term that began before the run, or in skipped events. Any term up to it may have had a leader. */
   readonly unseenTerm: number
   /** Whether no rule has been off so far. */
@@ -82,13 +88,6 @@ export interface Known {
   readonly diskMode: World['disk']
   readonly links: LinkRules
   readonly settings: Settings
-}
-
-/** A committed write, the value that it has left, and the event at which its client got the reply. */
-interface LastWrite extends Pick<Command, 'id' | 'operation'> {
-  readonly entry: Position
-  readonly value: string | null
-  readonly confirmedAt: number | null
 }
 
 interface AppendedChange extends MembersChange {
@@ -117,7 +116,6 @@ interface Streak {
 
 export const nothingKnown: Known = {
   commands: [],
-  written: [],
   latest: {},
   streak: { count: 0, from: 0, event: 0, at: 0, isPinned: false },
   lastAct: 0,
@@ -135,7 +133,10 @@ export const nothingKnown: Known = {
   unseenTerm: 0,
   lastLeader: null,
   leader: null,
+  lastWinAt: 0,
   successors: {},
+  released: [],
+  selfStops: {},
   hasAllRules: true,
   hasDiskDamage: false,
   crashes: {},

@@ -3,6 +3,7 @@ import type { ServerId } from '../../../core/raft/index'
 import { countOf } from '../facts/clients'
 import { commitOf } from '../facts/command-kinds'
 import type {
+  Campaign,
   Candidacy,
   Command,
   CommandStage,
@@ -55,6 +56,8 @@ interface Election {
   readonly candidacies: readonly Candidacy[]
   /** The same at the episode's moment, without the answers that came later. */
   readonly shown: readonly Candidacy[]
+  /** The campaigns whose timeouts an earlier step has told. */
+  readonly timedOut?: readonly Campaign[]
   /** The terms that had a candidate at the latest candidacy. At a win, only the winner's term counts. */
   readonly openTerms?: readonly number[]
   readonly successors: Successors
@@ -195,7 +198,16 @@ function shorten(episodes: Episodes): Episodes {
 function isAutomatic(episode: Episode): boolean {
   if (episode.act !== null) return false
   if (episode.type === 'election') return episode.shown.every(({ askedBy }) => askedBy === null)
-  const types = ['sum', 'stuck', 'stepDown', 'replacement', 'catchUp', 'commitWaits', 'snapshot']
+  const types = [
+    'sum',
+    'stuck',
+    'stepDown',
+    'replacement',
+    'catchUp',
+    'commitWaits',
+    'snapshot',
+    'lateEntries',
+  ]
   return types.includes(episode.type)
 }
 

@@ -54,14 +54,14 @@ function tellWin(before: Episodes, fact: Vote, win: Win): Episodes {
 
 /**
  * A leader's end belongs to the election of the term that it has heard of. Null if that is not under way, or if its
- * loss has a step that can't grow.
+ * step can't grow.
  */
 export function tellDeposition(episodes: Episodes, fact: FactOf<'stepDown'>): Episodes | null {
   const { server, term, because } = fact
   const open = openElection(episodes)
   if (open?.term !== term || open.deposed !== null || because !== 'higherTerm') return null
   if (!open.candidacies.some((each) => each.term === term && !each.isPreVote)) return null
-  if (failedVoteOf(open).length > 0 && !mayGrow(episodes, open, term, fact)) return null
+  if (!mayGrow(episodes, open, term, fact)) return null
   return moveOn(episodes, { ...fact, ledTerm: open.ledTerm }, open, { deposed: server })
 }
 
@@ -91,7 +91,14 @@ function moveOn(
   })
   return isGrowing
     ? grow(closed, fact, own, next)
-    : begin(closed, fact, { ...next, handOver: undefined })
+    : begin(closed, fact, { ...next, handOver: undefined, timedOut: toldTimeouts(own, fact) })
+}
+
+/** The campaigns that an election's step has told, except one that a new timeout begins again. */
+function toldTimeouts(told: Election | undefined, fact: Fact): readonly Campaign[] {
+  const news = fact.type === 'vote' ? fact.news : null
+  const again = news?.type === 'candidacy' && news.isTimeout ? news.server : null
+  return told?.shown.filter(({ server }) => server !== again) ?? []
 }
 
 /**

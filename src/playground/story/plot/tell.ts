@@ -109,8 +109,15 @@ function together(last: Episode, fact: Fact & Incident): Incident | null {
   if (last.type === 'byHand' && fact.type === 'byHand')
     return last.action === fact.action ? { ...last, count: last.count + 1 } : null
   if (last.type === 'stuck' && fact.type === 'stuck') {
-    const [a, b] = [last, fact].map(({ isPreVote, isOutdated, reach }) =>
-      digest([isPreVote, isOutdated, reach.configuration, reach.contact, reach.voters.length]),
+    const [a, b] = [last, fact].map(({ isPreVote, isOutdated, isQuorumWeak, reach }) =>
+      digest([
+        isPreVote,
+        isOutdated,
+        isQuorumWeak,
+        reach.configuration,
+        reach.contact,
+        reach.voters.length,
+      ]),
     )
     const isAlike = a === b && isOther(last, fact) && !isJoint(fact.reach.configuration)
     const minority = [...new Set([...last.minority, ...fact.minority])]
@@ -120,6 +127,12 @@ function together(last: Episode, fact: Fact & Incident): Incident | null {
     const isSame = last.leader === fact.leader && last.term === fact.term && isOther(last, fact)
     const most = fact.writes.count > last.writes.count ? fact : last
     return isSame ? { ...most, servers: serversOf(last, fact) } : null
+  }
+  if (last.type === 'lateEntries' && fact.type === 'lateEntries') {
+    const [a, b] = [last, fact].map(({ leader, term, currentTerm, writes }) =>
+      digest([leader, term, currentTerm, writes]),
+    )
+    return a === b ? { ...last, servers: serversOf(last, fact) } : null
   }
   if (last.type === 'snapshot' && fact.type === 'snapshot') {
     const [a, b] = [last, fact].map(({ sender, isNeeded, kept, discarded, index }) =>

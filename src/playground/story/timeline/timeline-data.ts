@@ -1,4 +1,5 @@
 import type { List } from '../../../core/lib/persistent-list'
+import type { Answers } from './answers'
 import type { Forecast } from './forecast'
 import type { PlotVersions } from './plot-versions'
 import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
@@ -29,6 +30,8 @@ export interface Timeline {
   readonly violations: readonly Violation[]
   /** Those that a search has found so far. */
   readonly mistakes: readonly MistakeMark[]
+  /** What the clients were told, to find the wrong answers. */
+  readonly answers: Answers
   /** The facts that the story is told from. */
   readonly plot: PlotVersions
   /** What Next in detail has found by looking ahead. It is dropped when something else happens. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { TimelineMark, Stretch } from '../../../playground/story/timeline/mark'
+import { noAnswers } from '../../../playground/story/timeline/answers'
 import { noPlot } from '../../../playground/story/timeline/plot-versions'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { append, emptyList, type List } from '../../../core/lib/persistent-list'
@@ -33,6 +34,7 @@ const timeline: Timeline = {
   ),
   commits: listOf(10, 50),
   mistakes: [],
+  answers: noAnswers,
   asked: listOf(1, 2, 3, 30),
   answered: emptyList(),
   quiets: emptyList(),

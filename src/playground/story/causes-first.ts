@@ -1,0 +1,44 @@
+import type { Episode, Episodes } from './plot/episodes'
+import { stageOf } from './stages'
+import { lastPlot, plotAt, type PlotVersions } from './timeline/plot-versions'
+
+/**
+ * The latest episodes, of which none has grown past a violation or a wrong answer. These are found after their events,
+ * when the step that has led to them may have moved on, and would stand below them.
+ */
+export function causesFirst(
+  versions: PlotVersions,
+  symptoms: readonly { readonly event: number }[],
+): Episodes {
+  const { episodes } = lastPlot(versions)
+  if (symptoms.length === 0) return episodes
+  const events = symptoms.map(({ event }) => event)
+  return episodes
+    .flatMap((episode) => {
+      const passed = events.filter((event) => episode.from <= event && event < episode.event)
+      // A sum tells no order.
+      if (passed.length === 0 || episode.type === 'sum') return episode
+      return cutAt(versions, Math.min(...passed), episode)
+    })
+    .toSorted((a, b) => a.event - b.event)
+}
+
+/** An episode as it was after an earlier event, and if it has come further since, another one for the rest. */
+function cutAt(versions: PlotVersions, event: number, episode: Episode): Episodes {
+  const earlier = plotAt(versions, event).episodes.find(({ key }) => key === episode.key)
+  if (earlier === undefined) return [episode]
+  if (stageOf(earlier) === stageOf(episode)) return [{ ...earlier, trail: episode.trail }]
+  const trail = episode.trail.filter((fact) => fact.event > event)
+  const span = { key: `${episode.key} after ${event}`, from: event + 1, act: null, trail }
+  return [earlier, { ...restOf(episode, earlier), ...span }]
+}
+
+/** An episode without what an earlier state of it tells. */
+function restOf(episode: Episode, earlier: Episode): Episode {
+  if (episode.type === 'command') return { ...episode, stage: 'appended' }
+  if (episode.type === 'election' && earlier.type === 'election')
+    return { ...episode, timedOut: earlier.shown, handOver: undefined }
+  if ('servers' in episode && 'servers' in earlier && episode.type !== 'crash')
+    return { ...episode, servers: episode.servers.filter((id) => !earlier.servers.includes(id)) }
+  return episode
+}

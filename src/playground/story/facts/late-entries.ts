@@ -1,0 +1,38 @@
+import type { DecisionOf } from '../../../core/explain/phrase'
+import { sentIn } from '../../../core/server/sent-command'
+import type { InFlight } from '../../../core/world/world'
+import { writesOf } from './entries'
+import { note, type StepObserver } from './observer'
+
+/**
+ * Notes the refusal of an old leader's late message: one that the user has released, or one with commands whose sender
+ * has lost its place meanwhile. Other refusals are no news, because the sender's step-down tells their reason.
+ */
+export function afterRefusal(
+  observer: StepObserver,
+  { from: leader, because }: DecisionOf<'appendRefused'>,
+  taken: readonly InFlight[],
+): void {
+  if (because.type !== 'olderTerm') return
+  const { world, known, raft } = observer
+  const { term, currentTerm } = because
+  const sender = world.servers[leader]?.server?.raft
+  const stillLeads = sender?.role.type === 'leader' && sender.currentTerm === term
+  for (const { id, message, sentAt } of taken) {
+    if (message.type !== 'AppendEntries' || message.from !== leader || message.term !== term)
+      continue
+    const writes = writesOf(
+      message.entries.flatMap((entry) => (entry.type === 'command' && sentIn(entry.command)) || []),
+    )
+    const isLate = sender === undefined || (!stillLeads && sentAt <= known.lastWinAt)
+    if (known.released.includes(id) || (isLate && writes.count > 0))
+      return note(observer, {
+        type: 'lateEntries',
+        servers: [raft.id],
+        leader,
+        term,
+        currentTerm,
+        writes,
+      })
+  }
+}
