@@ -1,5 +1,5 @@
 import { commandName } from '../../../core/explain/operation-words'
-import { capital, grouped, listed } from '../../../core/explain/words'
+import { grouped, listed } from '../../../core/explain/words'
 import type { Fact } from '../../story/facts/fact'
 import { linkWordsAt } from './link-words'
 import { isWait, isWin, type Cause } from './proof'
@@ -35,10 +35,10 @@ async function without(trial: Trial, { others }: Cause): Promise<string> {
   const names: string[] = []
   for (const event of others.map(({ fact }) => fact.event).toSorted((a, b) => a - b)) {
     const words = await linkWordsAt(trial, event)
-    names.push(`event ${grouped(event)} (“${words?.sentence.replace(/\.$/u, '')}”)`)
+    names.push(`“${words?.sentence.replace(/\.$/u, '')}” (event ${grouped(event)})`)
   }
   const all = others.length === 1 ? 'both' : 'all of them'
-  return `${capital(listed(names, maxFaults))} can have such an effect too. Without ${all}`
+  return `${listed(names, maxFaults)} can have such an effect too. Without ${all}`
 }
 
 /**

@@ -57,11 +57,10 @@ async function proofsOf(source: Pick<Debugger, 'events'>, links: readonly Link[]
     const [{ record } = expect.unreachable()] = await source.events(link.event, link.event)
     const server = 'server' in record ? ` ${record.server}` : ''
     const later = links.filter(({ event }) => event > link.event).map(({ event }) => event)
-    const proof = link.proof?.replace(/event ([\d,]+)/u, (named, digits) =>
+    const proof = link.proof?.replace(/(?<=like )event ([\d,]+)/u, (named, digits) =>
       later.includes(Number(digits.replaceAll(',', ''))) ? 'that link' : named,
     )
-    if (proof !== undefined)
-      proved.push(`${record.type}${server}: ${proof.replace(/^Event [\d,]+/u, 'That event')}`)
+    if (proof !== undefined) proved.push(`${record.type}${server}: ${proof}`)
   }
   return proved
 }
@@ -201,7 +200,7 @@ describe('a chain names', () => {
   it('restarts together, if either is enough', async () => {
     const waiting = `${five}; crash S2; crash S3; crash S4; crash S5; restart S5; put A x=1 @S1`
     expect(await provedIn(`${waiting}; restart S2; restart S3; run 0.2s`, /committed/u)).toEqual([
-      expect.stringMatching(/^boot S\d: That event \(“S\d restarts.* too\. Without both, /u),
+      expect.stringMatching(/^boot S\d: “S\d restarts.* too\. Without both, /u),
     ])
   })
 
@@ -215,7 +214,7 @@ describe('a chain names', () => {
   ])('a leader’s crash, and the fault that has the same effect: %s', async (faults, other) => {
     const [proof, ...more] = await provedIn(`${three}; ${faults}; run 0.9s`, /wins/u)
     expect([proof, more]).toEqual([expect.stringMatching(/^crash S1: .* Without both, /u), []])
-    expect(proof).toContain(`(“${other}`)
+    expect(proof).toContain(`: “${other}`)
   })
 
   it('a leader’s crash, and not the older crash that has made it the leader', async () => {
@@ -248,7 +247,7 @@ describe('a chain names', () => {
   it('two fast clocks together', async () => {
     const lines = `${three}; clock S2 rate=10; clock S3 rate=10; run 0.06s`
     expect(await provedIn(lines, /term/u)).toEqual([
-      expect.stringMatching(/^clock S\d: That event \(“S\d’s clock.* Without both, /u),
+      expect.stringMatching(/^clock S\d: “S\d’s clock.* Without both, /u),
     ])
   })
 
