@@ -267,8 +267,9 @@ const wholeCircle = fromMs(300)
 
 /** A symbol for the event: the message's shape, the timer's arc, a disk, a client, or a server. */
 function NextGlyph({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
-  const { kind, flying, at } = choice
-  if (kind === 'server') return <RoleGlyph role="down" />
+  const { kind, peer, flying, at } = choice
+  const isStarting = isServer(peer) && world.servers[peer]?.status === 'starting'
+  if (kind === 'server') return <RoleGlyph role={isStarting ? 'follower' : 'down'} />
   if (flying !== null) {
     return (
       <span className={styles.message} aria-hidden="true">
