@@ -62,5 +62,8 @@ it.each([
   ['gzip that expands beyond the limit', gzipSync(' '.repeat(3e6)), /larger than 1 MB/],
   ['zip', Buffer.from('PK\x03\x04 and more'), /compressed with zip/],
 ])('refuses %s', async (_, bytes, message) => {
-  await expect(readText(new Blob([bytes]), 1)).rejects.toThrow(message)
+  const read = readText(new Blob([bytes]), 1)
+  await expect(read).rejects.toThrow(message)
+  // The page calls any other error unexpected.
+  await expect(read).rejects.toHaveProperty('name', 'RequestError')
 })

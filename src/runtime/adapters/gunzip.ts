@@ -1,3 +1,5 @@
+import { RequestError } from '../../core/lib/request-error'
+
 /** The first bytes, in hex, of archives that can't be unpacked here. */
 const otherArchives = { zip: '504b0304', zstd: '28b52ffd', xz: 'fd377a58', bzip2: '425a6839' }
 
@@ -19,7 +21,9 @@ export async function* gunzip(chunks: AsyncIterable<Uint8Array>): AsyncGenerator
   try {
     const [archive] = Object.entries(otherArchives).find(([, hex]) => magic.startsWith(hex)) ?? []
     if (archive !== undefined)
-      throw new Error(`This file is compressed with ${archive}. Unpack it first, or use gzip.`)
+      throw new RequestError(
+        `This file is compressed with ${archive}. Unpack it first, or use gzip.`,
+      )
     yield* magic.startsWith('1f8b') ? inflate(all()) : all()
   } finally {
     await source.return?.()
@@ -91,7 +95,9 @@ function isHeader([
 }
 
 async function* inflateMember(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const damaged = new Error('This gzip file is cut off or damaged. Unpack it, and look at its end.')
+  const damaged = new RequestError(
+    'This gzip file is cut off or damaged. Unpack it, and look at its end.',
+  )
   const stream = new DecompressionStream('gzip')
   const [reader, writer] = [stream.readable.getReader(), stream.writable.getWriter()]
   let trailer = 0
