@@ -29,3 +29,35 @@ it('leaves out the shapes that the page hides', () => {
   const file = new DOMParser().parseFromString(svgOf(box), 'image/svg+xml')
   expect([...file.querySelectorAll('circle')].map((each) => each.getAttribute('r'))).toEqual(['1'])
 })
+
+/** The file of a box with this content, which lies beside the screen as a saved picture does. */
+function fileOf(html: string): Document {
+  const box = document.body.appendChild(document.createElement('div'))
+  onTestFinished(() => box.remove())
+  box.style.cssText = 'position: absolute; left: -10000px; top: 30px; width: 100px; height: 60px'
+  box.innerHTML = html
+  return new DOMParser().parseFromString(svgOf(box), 'image/svg+xml')
+}
+
+it('begins at 0 0 wherever the part lies, and names a font that every system has', () => {
+  const file = fileOf('words')
+  expect(file.documentElement.getAttribute('viewBox')).toBe('0 0 100 60')
+  expect(file.querySelector('svg > g')?.getAttribute('transform')).toBe('translate(10000 -30)')
+  expect(file.querySelector('text')?.getAttribute('font-family')).toMatch(/, sans-serif$/u)
+})
+
+it('cuts a scrolled part off at its edge, and leaves out the content of a closed fold', () => {
+  const rows = ['first', 'second', 'third'].map((row) => `<div style="height: 20px">${row}</div>`)
+  const fold = '<details><summary>fold</summary>folded</details>'
+  const file = fileOf(`<div style="height: 30px; overflow: auto">${rows.join('')}</div>${fold}`)
+  const words = (selector: string) =>
+    [...file.querySelectorAll(selector)].map(({ textContent }) => textContent)
+  expect(words('text')).toEqual(['first', 'second', 'fold'])
+  expect(words('[clip-path] text')).toEqual(['first', 'second'])
+  expect(file.querySelector('clipPath rect')?.getAttribute('height')).toBe('30')
+})
+
+it('draws the outline with which the page marks something', () => {
+  const file = fileOf('<div style="height: 20px; outline: 2px solid #0000ff"></div>')
+  expect(file.querySelector('rect[stroke="#0000ff"]')?.getAttribute('width')).toBe('102')
+})

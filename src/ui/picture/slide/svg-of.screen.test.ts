@@ -16,6 +16,9 @@ const initial = {
   borderTopLeftRadius: '0px',
   borderTopWidth: '0px',
   borderLeftWidth: '0px',
+  borderBottomWidth: '0px',
+  borderBottomColor: 'rgb(0, 0, 0)',
+  outlineStyle: 'none',
   borderTopStyle: 'none',
   borderTopColor: 'rgb(0, 0, 0)',
   color: 'rgb(0, 0, 0)',
@@ -85,9 +88,12 @@ it.each<[string, readonly Box[], readonly string[]]>([
     [`rect x=11 y=21 width=38 height=28 rx=0 ${edge} stroke-dasharray=4 3`],
   ],
   [
-    'a border without sides as two lines',
-    [{ style: border }],
-    [`path d=M10 21H50M10 49H50 ${edge}`],
+    'a border without sides as the lines that it has',
+    [
+      { style: border },
+      { style: { borderBottomWidth: '2px', borderBottomColor: border.borderTopColor } },
+    ],
+    [`path d=M10 21H50 ${edge}`, `path d=M10 49H50 ${edge}`],
   ],
   [
     'a faint box',
@@ -131,6 +137,7 @@ it.each<[string, readonly Box[], readonly string[]]>([
       { style: { ...red, clipPath: 'inset(50%)' } },
       { style: red, at: [200, 0, 9, 9] },
       { style: red, at: [-9, 0, 9, 9] },
+      { style: red, at: [0, 100, 9, 9] },
     ],
     [],
   ],

@@ -6,10 +6,13 @@ import { withoutIllegalXml } from '../../../core/lib/xml-text'
  */
 export function svgOf(root: Element): string {
   const frame = root.getBoundingClientRect()
-  const { x, y, width, height } = frame
-  const svg = shape('svg', { viewBox: `${x} ${y} ${width} ${height}`, width, height })
-  svg.append(shape('rect', { x, y, width, height, fill: '#ffffff' }))
-  draw(root, svg, frame)
+  const { x, y } = frame
+  const [width, height] = [Math.ceil(frame.width), Math.ceil(frame.height)]
+  const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, width, height })
+  // Some programs ignore where a `viewBox` begins, so the content is moved instead.
+  const content = shape('g', { transform: `translate(${-x} ${-y})` })
+  svg.append(shape('rect', { x: 0, y: 0, width, height, fill: '#ffffff' }), content)
+  draw(root, content, frame)
   return withoutIllegalXml(new XMLSerializer().serializeToString(svg))
 }
 
@@ -25,12 +28,11 @@ function shape(name: string, attributes: Attributes): SVGElement {
   return made
 }
 
-/** Draws an element and everything in it. What lies beside `clip` is left out, such as columns of a scrolled table. */
+/** Draws an element and everything in it. What lies outside `clip` is left out, such as rows of a scrolled table. */
 function draw(element: Element, parent: SVGElement, clip: DOMRect): void {
   const style = getComputedStyle(element)
   const rect = element.getBoundingClientRect()
-  const isBeside = rect.width > 0 && (rect.right <= clip.left || rect.left >= clip.right)
-  if (style.display === 'none' || style.clipPath !== 'none' || isBeside) return
+  if (style.display === 'none' || style.clipPath !== 'none' || isOutside(rect, clip)) return
   const into = parent.appendChild(
     shape('g', style.opacity === '1' ? {} : { opacity: style.opacity }),
   )
@@ -38,14 +40,42 @@ function draw(element: Element, parent: SVGElement, clip: DOMRect): void {
   else {
     const isSeen = style.visibility === 'visible'
     if (isSeen) drawBox(rect, style, zoomOf(element), into)
-    const inside = style.overflowX === 'visible' ? clip : rect
-    for (const child of [...element.childNodes].toSorted((a, b) => layerOf(a) - layerOf(b))) {
-      if (child instanceof Element) draw(child, into, inside)
-      else if (child instanceof Text && isSeen) drawText(child, element, into, inside)
+    const clips = style.overflowX !== 'visible'
+    const content = clips && hasMore(element) ? clippedGroup(rect, into) : into
+    const inside = clips ? rect : clip
+    for (const child of shownChildren(element).toSorted((a, b) => layerOf(a) - layerOf(b))) {
+      if (child instanceof Element) draw(child, content, inside)
+      else if (child instanceof Text && isSeen) drawText(child, element, content, inside)
     }
+    if (isSeen) drawOutline(rect, style, zoomOf(element), into)
     if (isSeen) drawAfter(element, rect, into)
   }
   if (into.childNodes.length === 0) into.remove()
+}
+
+/** A box without a width or a height may have children that lie anywhere. */
+function isOutside(rect: DOMRect, clip: DOMRect): boolean {
+  const isBeside = rect.width > 0 && (rect.right <= clip.left || rect.left >= clip.right)
+  return isBeside || (rect.height > 0 && (rect.bottom <= clip.top || rect.top >= clip.bottom))
+}
+
+function hasMore({ scrollWidth, scrollHeight, clientWidth, clientHeight }: Element): boolean {
+  return scrollWidth > clientWidth || scrollHeight > clientHeight
+}
+
+/** A group that cuts its shapes off at the edges of a box. */
+function clippedGroup({ x, y, width, height }: DOMRect, into: SVGElement): SVGElement {
+  const id = `clip${[x, y, width, height].map((length) => `_${Math.round(length)}`).join('')}`
+  into.appendChild(shape('clipPath', { id })).append(shape('rect', { x, y, width, height }))
+  return into.appendChild(shape('g', { 'clip-path': `url(#${id})` }))
+}
+
+/** The content of a closed fold has a layout, although it is not shown. */
+function shownChildren(element: Element): readonly Node[] {
+  const children = [...element.childNodes]
+  return element.matches('details:not([open])')
+    ? children.filter(({ nodeName }) => nodeName === 'SUMMARY')
+    : children
 }
 
 function layerOf(node: Node): number {
@@ -64,28 +94,45 @@ function drawBox(rect: DOMRect, style: CSSStyleDeclaration, zoom: number, into: 
   const fill = paint('fill', pattern ?? style.backgroundColor)
   const rx = Math.min(parseFloat(style.borderTopLeftRadius) * zoom, width / 2, height / 2)
   if (fill['fill'] !== 'none') into.append(shape('rect', { x, y, width, height, rx, ...fill }))
-  const line = parseFloat(style.borderTopWidth) * zoom
-  const stroke = paint('stroke', style.borderTopColor)
-  if (line === 0 || stroke['stroke'] === 'none') return
-  const edge = { fill: 'none', ...stroke, 'stroke-width': line, ...dashes(style, line) }
-  const [left, top, right, bottom] = [x, y + line / 2, x + width, y + height - line / 2]
+  const hasSides = parseFloat(style.borderLeftWidth) !== 0
+  for (const side of hasSides ? (['Top'] as const) : (['Top', 'Bottom'] as const)) {
+    const line = parseFloat(style[`border${side}Width`]) * zoom
+    const stroke = paint('stroke', style[`border${side}Color`])
+    if (line === 0 || stroke['stroke'] === 'none') continue
+    const dash = dashes(style[`border${side}Style`], line)
+    const edge = { fill: 'none', ...stroke, 'stroke-width': line, ...dash }
+    const inner = { x: x + line / 2, y: y + line / 2, width: width - line, height: height - line }
+    const level = side === 'Top' ? inner.y : inner.y + inner.height
+    into.append(
+      hasSides
+        ? shape('rect', { ...inner, rx, ...edge })
+        : shape('path', { d: `M${x} ${level}H${x + width}`, ...edge }),
+    )
+  }
+}
+
+/** An outline marks what is selected, or what a lesson points at. */
+function drawOutline(
+  rect: DOMRect,
+  style: CSSStyleDeclaration,
+  zoom: number,
+  into: SVGElement,
+): void {
+  if (style.outlineStyle === 'none') return
+  const line = parseFloat(style.outlineWidth) * zoom
+  const gap = parseFloat(style.outlineOffset) * zoom + line / 2
+  const [width, height] = [rect.width + 2 * gap, rect.height + 2 * gap]
+  const rx = Math.min(parseFloat(style.borderTopLeftRadius) * zoom + gap, width / 2, height / 2)
+  const box = { x: rect.x - gap, y: rect.y - gap, width, height, rx: Math.max(0, rx) }
+  const stroke = { ...paint('stroke', style.outlineColor), 'stroke-width': line }
   into.append(
-    parseFloat(style.borderLeftWidth) === 0
-      ? shape('path', { d: `M${left} ${top}H${right}M${left} ${bottom}H${right}`, ...edge })
-      : shape('rect', {
-          x: x + line / 2,
-          y: top,
-          width: width - line,
-          height: height - line,
-          rx,
-          ...edge,
-        }),
+    shape('rect', { ...box, fill: 'none', ...stroke, ...dashes(style.outlineStyle, line) }),
   )
 }
 
-function dashes({ borderTopStyle }: CSSStyleDeclaration, line: number): Attributes {
-  if (borderTopStyle === 'dotted') return { 'stroke-dasharray': `${line} ${line}` }
-  return borderTopStyle === 'dashed' ? { 'stroke-dasharray': `${2 * line} ${1.5 * line}` } : {}
+function dashes(borderStyle: string, line: number): Attributes {
+  if (borderStyle === 'dotted') return { 'stroke-dasharray': `${line} ${line}` }
+  return borderStyle === 'dashed' ? { 'stroke-dasharray': `${2 * line} ${1.5 * line}` } : {}
 }
 
 /** The box that a style sheet adds to the end of an element: the outline of a new snapshot. */
@@ -154,7 +201,9 @@ function linesOf(text: Text, clip: DOMRect): readonly Line[] {
 }
 
 function fontOf({ fontFamily, fontWeight }: CSSStyleDeclaration, size: number): Attributes {
-  const family = fontFamily.includes('mono') ? 'Menlo, Consolas, monospace' : 'Helvetica, Arial'
+  const family = fontFamily.includes('mono')
+    ? 'Menlo, Consolas, monospace'
+    : 'Helvetica, Arial, sans-serif'
   return { 'font-family': family, 'font-weight': fontWeight, 'font-size': size }
 }
 
@@ -170,8 +219,13 @@ function drawSvg(svg: SVGSVGElement, rect: DOMRect, into: SVGElement): void {
     const style = getComputedStyle(original)
     const copied = copies[i]
     if (copied === undefined) return
-    for (const name of copied.getAttributeNames())
-      if (/^(class|style|pathLength|data-)/.test(name)) copied.removeAttribute(name)
+    // Only the page knows its variables. Each shape gets their values below.
+    for (const { name, value } of Array.from(copied.attributes))
+      if (
+        /^(class|style|pathLength|data-|aria-|role|tabindex)/.test(name) ||
+        value.startsWith('var(')
+      )
+        copied.removeAttribute(name)
     const ink = inkOf(original, style)
     for (const [name, value] of Object.entries(ink)) copied.setAttribute(name, String(value))
     const isOnlyForClicks = ink['fill'] === 'none' && ink['stroke'] === 'none'

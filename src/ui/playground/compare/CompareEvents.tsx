@@ -63,7 +63,12 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
         {noteOf(compared, names)}
       </p>
       {parting !== null && (
-        <button type="button" className={styles.parting} onClick={() => go(parting.event, a)}>
+        <button
+          type="button"
+          className={styles.parting}
+          data-event={parting.event}
+          onClick={() => go(parting.event, a)}
+        >
           <span className={styles.number}>{parting.event}</span>
           <span>{describeStep(parting)} Here they part.</span>
         </button>

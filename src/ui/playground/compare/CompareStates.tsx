@@ -73,7 +73,8 @@ function Side({ state, side, name }: SideProps) {
   )
   const view = state.views[side]
   return (
-    <td data-side={side} data-name={name} data-log={log === null ? undefined : termsOf(log)}>
+    <td data-side={side} data-log={log === null ? undefined : termsOf(log)}>
+      <span className={styles.name}>{name}</span>
       {view !== null && (
         <span className={styles.disc}>
           <Disc name={server} disc={discSize} view={view} term={view.term} />
@@ -145,6 +146,11 @@ function CompareLog({ state, side }: Omit<SideProps, 'name'>) {
             </span>
             <span className="vh">{label}</span>
           </span>
+          {differs && (
+            <svg className={styles.differs} viewBox="0 0 2 2" aria-hidden="true">
+              <path d="M1 0 2 1 1 2 0 1z" />
+            </svg>
+          )}
         </li>
       ))}
     </ol>
