@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 
+import type { Locator } from '@playwright/test'
+
 import { expect, test } from './pages/test'
 
 test('a link and a file from here show the same moment elsewhere, in review, paused', async ({
@@ -61,6 +63,56 @@ test('a link and a file from here show the same moment elsewhere, in review, pau
     await share.drop({ name: 'mine.raft', text })
     await scenario.expectText(text)
   })
+})
+
+test('a saved picture is the view on the screen', async ({ raft, share }) => {
+  await raft.openWithLeader()
+  for (let i = 1; i <= 20; i++) await raft.put('x', `v${i}`)
+  await raft.pause()
+  const { page } = raft
+  const { parts } = share
+  async function expectSaved(view: Locator): Promise<void> {
+    await expect(view.first()).toBeVisible()
+    const shown = await view.allTextContents()
+    await share.openDialog()
+    const svg = await share.download('Download as SVG')
+    await share.close()
+    expect(svg.text).toContain('viewBox="0 0 ')
+    for (const words of shown) expect(share.wordsOf(svg)).toContain(words)
+  }
+
+  await test.step('logs that are scrolled back', async () => {
+    await parts.entries.first().hover()
+    await page.mouse.wheel(-5000, 0)
+    await expect(raft.screen.button('Follow')).toBeVisible()
+    await expectSaved(parts.entries)
+  })
+  await test.step('Space-time, moved to earlier events', async () => {
+    await share.search('View: space-time')
+    const range = parts.eventRange
+    const latest = await range.innerText()
+    await raft.screen.button('Earlier events').click()
+    await expect(range).not.toHaveText(latest)
+    await expectSaved(range)
+  })
+  await test.step('History', async () => {
+    await share.search('View: history')
+    await expectSaved(parts.historyVerdict)
+  })
+  await test.step('Compare', async () => {
+    await page.evaluate('raft.goTo(60).then(() => raft.crash("S2"))')
+    await share.search('View: compare')
+    await expectSaved(parts.comparedEvents)
+  })
+})
+
+test('a demo’s picture has the sentence of its frame', async ({ raft, share }) => {
+  await raft.visit('./#/demo/partition')
+  const sentence = share.parts.talkSentence
+  await expect(sentence).toContainText('?')
+  await share.search('Share, save')
+  const svg = await share.download('Download as SVG')
+  expect(share.wordsOf(svg)).toContain(await sentence.innerText())
 })
 
 test('a link to three servers never shows the five of the own cluster', async ({

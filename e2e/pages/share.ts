@@ -16,6 +16,10 @@ export class Share {
   readonly whole: Locator
   readonly both: Locator
   readonly review: Locator
+  /** Words on the screen that a saved picture must have. */
+  readonly parts: Readonly<
+    Record<'entries' | 'eventRange' | 'historyVerdict' | 'comparedEvents' | 'talkSentence', Locator>
+  >
   private readonly page: Page
 
   constructor(page: Page) {
@@ -27,10 +31,24 @@ export class Share {
     this.whole = dialog.getByRole('radio', { name: /^The whole run/ })
     this.both = dialog.getByRole('radio', { name: /^Both branches, / })
     this.review = page.locator('[data-testid="playback"][data-state="past"]')
+    this.parts = {
+      entries: page.getByRole('region', { name: 'Logs' }).getByText(/^x=v\d+$/u),
+      eventRange: page.getByText(/^Events \d+ to/u),
+      historyVerdict: page.getByTestId('history-verdict'),
+      comparedEvents: page.getByText(/^after event \d+$/u),
+      talkSentence: page.locator('[data-talk] [data-sentence]'),
+    }
   }
 
   async openDialog(): Promise<void> {
     await this.page.getByRole('button', { name: 'Share', exact: true }).click()
+  }
+
+  /** Chooses the best match in the search of actions, which every page has. */
+  async search(words: string): Promise<void> {
+    await this.page.keyboard.press('Control+k')
+    await this.page.getByRole('combobox', { name: 'Search actions' }).fill(words)
+    await this.page.keyboard.press('Enter')
   }
 
   async close(): Promise<void> {

@@ -1,12 +1,27 @@
-import { withoutFinalSigns, withWholeEscapes } from '../../route'
+import { grouped } from '../../core/explain/words'
+import { RequestError } from '../../core/lib/request-error'
+import { fieldOf, withoutFinalSigns, withWholeEscapes } from '../../route'
 import { parseScenario } from '../../runtime/scenario/language/parse'
 import { parseScenarioLink, type ScenarioLink } from './scenario-link'
 
 /**
  * Reads a link that comes from outside the page. Its text stays as it stands, unless it only parses without the spaces
  * that mail may have added. This is apart from `parseScenarioLink`, because most pages don't load the parser.
+ *
+ * Throws if the link is cut off, because the rest could still play, as a lesson that lacks its end.
  */
 export function readScenarioLink(fragment: string): ScenarioLink | null {
+  // The beginning of an escape would count as characters of the text.
+  const hasLength = fieldOf(fragment, 'length') !== null
+  const link = likeliestLink(hasLength ? fragment.replace(/%\w?$/u, '') : fragment)
+  if (link?.length != null && link.text.length < link.length)
+    throw new RequestError(
+      `This link is cut off: it has ${grouped(link.text.length)} of its text’s ${grouped(link.length)} characters. Ask for the whole link, or the file.`,
+    )
+  return link
+}
+
+function likeliestLink(fragment: string): ScenarioLink | null {
   const links = possibleScenarioLinks(fragment).map(parseScenarioLink)
   if (links.length === 1) return links[0] ?? null
   const valid = links.find((link) => link !== null && parseScenario(link.text).type === 'ok')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { parseScenarioLink, scenarioLink, wordsIn } from './scenario-link'
-import { withWords } from './share-run'
+import { readScenarioLink } from './read-scenario-link'
+import { parseScenarioLink, scenarioLink, withWords, wordsIn } from './scenario-link'
 
 const text = 'cluster S1 S2 S3 # three\nexpect S1.voters=S1S2+S2S3\nsay "50 % & more “ü”"\n'
 
@@ -17,7 +17,13 @@ describe('a link to a scenario', () => {
       fragment: `#/scenario?text=${encodeURIComponent(text).replaceAll('%20', '+')}`,
     },
   ])('may be written by $by', ({ fragment }) => {
-    expect(parseScenarioLink(fragment)).toEqual(parseScenarioLink(scenarioLink(text)))
+    expect(readScenarioLink(fragment)).toMatchObject({ text, step: null })
+  })
+
+  it('is refused wherever its text is cut off, even if the rest is a valid scenario', () => {
+    const link = scenarioLink(text)
+    for (let end = link.indexOf('&text='); end < link.length; end++)
+      expect(() => readScenarioLink(link.slice(0, end)), link.slice(0, end)).toThrow('is cut off')
   })
 
   it.each([

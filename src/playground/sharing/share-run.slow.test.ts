@@ -7,10 +7,25 @@ import { encodeRunFile, maxFileSize } from '../../runtime/recording/run-file'
 import { maxLinkLength } from '../../runtime/recording/run-link'
 import type { SharedRun } from '../../runtime/recording/shared-run'
 import { firstCommits, scenarioRun, sharedRun } from '../testing/shared-runs'
-import { openFile, openLink, shareAsLink } from './share-run'
+import { openFile, openLink, openRunText, shareAsFile, shareAsLink } from './share-run'
 
 const run = firstCommits()
 const last = run.moment
+
+describe('a file that would be too large to open', () => {
+  const quiet = firstCommits(25_000)
+  const size = encodeRunFile(quiet).length
+  const write = (maxBytes: number) => shareAsFile(quiet, (text) => text, maxBytes)
+
+  it('leaves out its quiet stretches, but only then', async () => {
+    expect(await write(2 * size)).toEqual({ text: encodeRunFile(quiet), isShortened: false })
+    const shorter = await write(size / 2)
+    expect(shorter?.isShortened).toBe(true)
+    expect(await openRunText(shorter?.text ?? '')).toMatchObject({ type: 'opened', complaints: [] })
+  })
+
+  it('is not written if that is not enough', async () => expect(await write(1000)).toBeNull())
+})
 
 describe('a link', () => {
   it('opens what was shared: the moment, the hash, what was looked at', async () => {

@@ -8,7 +8,7 @@ import {
   readRun,
   writeRun,
 } from '../../runtime/recording/run-codec'
-import { maxFileSize, readRunFile, tooLarge } from '../../runtime/recording/run-file'
+import { maxFileSize, readRunFile, tooLarge, writeRunFile } from '../../runtime/recording/run-file'
 import {
   damagedLink,
   linkText,
@@ -30,7 +30,7 @@ import { withoutQuiet } from '../../runtime/recording/quiet-stretches'
 import { recordedFrom } from '../../runtime/recording/cut-run'
 import { verifyRun, type Verified } from '../../runtime/recording/verify-run'
 import { inSlices } from '../../runtime/recording/in-slices'
-import { parseScenarioLink, type LinkWords } from './scenario-link'
+import { parseScenarioLink } from './scenario-link'
 
 type OnProgress = (done: number) => void
 
@@ -60,6 +60,28 @@ export async function shareWithoutQuiet(
   const shorter = await inSlices(shorten(run), onProgress)
   if (shorter === run && whole !== null) return whole
   return shorter.records.length > maxLinkEvents ? null : shareAsLink(shorter, onProgress)
+}
+
+/** The text of a file that holds a run, and whether the run's quiet stretches had to be left out. */
+interface WrittenFile {
+  readonly text: string
+  readonly isShortened: boolean
+}
+
+/**
+ * A file of a run that this page can open again. Null if there is none, even without the quiet stretches. `wrap` makes
+ * the whole file from the text of the run.
+ */
+export async function shareAsFile(
+  run: SharedRun,
+  wrap: (text: string) => string,
+  maxBytes = maxFileSize,
+): Promise<WrittenFile | null> {
+  async function write(written: SharedRun): Promise<WrittenFile | null> {
+    const text = wrap((await inSlices(writeRunFile(written))).join(''))
+    return new Blob([text]).size > maxBytes ? null : { text, isShortened: written !== run }
+  }
+  return (await write(run)) ?? write(await inSlices(shorten(run)))
 }
 
 /** Returns the run itself if nothing can be left out. Two branches stay whole, because they are compared by event. */
@@ -143,10 +165,4 @@ function* verifyCut(run: SharedRun): Generator<Progress, Verified> {
   if (verdict.divergences.length === 0 || image === null || image.perMille === 0) return verdict
   const running = yield* verifyRun({ ...run, ...recordedFrom(run.header, image, run) })
   return running.divergences.length === 0 ? running : verdict
-}
-
-/** Adds a title and a note to a link. Empty ones are left out. */
-export function withWords(link: string, words: Readonly<Record<keyof LinkWords, string>>): string {
-  const fields = Object.entries(words).filter(([, text]) => text.trim() !== '')
-  return fields.length === 0 ? link : `${link}&${new URLSearchParams(fields).toString()}`
 }

@@ -6,6 +6,7 @@ import { needsLatestFormat, readRecord } from './record-schemas'
 import { packed, unknownFields } from './schema-parts'
 import {
   readName,
+  readWords,
   lastOf,
   finish,
   firstEventOf,
@@ -72,6 +73,8 @@ function headOf(run: SharedRun): object {
     kind,
     events,
     ...(name === null ? {} : { name }),
+    title: run.title,
+    note: run.note,
     failure: run.failure,
     testSteps: run.testSteps,
     moment,
@@ -188,6 +191,8 @@ const fields = [
   'kind',
   'events',
   'name',
+  'title',
+  'note',
   'failure',
   'testSteps',
   'moment',
@@ -216,6 +221,7 @@ function viewOf(
   const { hash } = head
   const failure = readName(head['failure'], 1000)
   return {
+    ...readWords(head),
     ...(failure !== null && { failure }),
     ...readTestSteps(head['testSteps']),
     ...openingMoment(extents, head['moment'], typeof hash === 'string' ? readHash(hash) : NaN),

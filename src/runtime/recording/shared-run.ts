@@ -20,6 +20,9 @@ export interface SharedRun extends Recorded {
   readonly selection: Selection | null
   readonly stage: StageView
   readonly breakpoints: readonly SetBreakpoint[]
+  /** In a file: what its author says about the run. A link has these in fields of their own. */
+  readonly title?: string
+  readonly note?: string
   /** In a fuzzer's file: what failed and how to repeat it. Records alone can't show a lack of progress. */
   readonly failure?: string
   /** In the run of a Playwright test: what the test did, in order. */
@@ -50,6 +53,18 @@ export interface BesideBranch {
   readonly showsEnds?: boolean
   /** The hash of the last world of the branch that is not shown; NaN if it is unknown. */
   readonly hash: number
+}
+
+/** The most characters in a title and in a note. */
+export const longest = { title: 80, note: 300 } as const
+
+/** A title and a note as a run has them. One that is empty, or is no text, is left out. */
+export function readWords(
+  words: Readonly<Partial<Record<keyof typeof longest, unknown>>>,
+): Pick<SharedRun, keyof typeof longest> {
+  const title = readName(words.title, longest.title)
+  const note = readName(words.note, longest.note)
+  return { ...(title !== null && { title }), ...(note !== null && { note }) }
 }
 
 /** The most characters in a branch's name. */

@@ -11,6 +11,8 @@ import { plainKey, type Action } from './action'
 
 export interface PageSubject {
   readonly selection: Selection | null
+  /** Whether the page shows the run of its stores. Those of any other page are the hidden sandbox's. */
+  readonly showsRun: boolean
 }
 
 /** What the user can do to the page: go elsewhere, change the view, or open a dialog. */
@@ -54,6 +56,7 @@ export const pageActions = {
   share: { ...opens('Share, save and open…', 'share'), hint: 'Share' },
   makeLesson: {
     label: 'Make it a lesson',
+    whyNot: ({ showsRun }) => (showsRun ? null : 'This page shows no run that can become one.'),
     run: async (page: Stores) => (await import('./make-lesson')).makeLesson(page),
   },
   options: opens('Options and rules…', 'options'),

@@ -55,6 +55,7 @@ export function keyStateOf(stores: Stores): KeyState {
     takenOver: link !== null && whatIfIn(link) !== null ? sourceOf(link) : null,
     isBesideOwn: !hasOwnRun(view.route) && debug.shown !== debug.own,
     selection: view.selection,
+    showsRun: ['sandbox', 'debug', 'lesson'].includes(view.route.page),
     world: cluster.world,
     isPaused: isTimePaused(cluster),
   }

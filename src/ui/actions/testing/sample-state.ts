@@ -8,6 +8,7 @@ export function sampleState(): ActionState {
   return {
     world: sampleWorld(),
     selection: { type: 'server', server: serverId('S1') },
+    showsRun: true,
     isPaused: true,
     event: 318,
     last: 318,

@@ -1,50 +1,67 @@
 import { useState } from 'react'
+import { useStore } from 'zustand'
 
 import { digestText } from '../../../core/lib/digest'
 import { wordsIn } from '../../../playground/sharing/scenario-link'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { storyOf } from '../../../playground/story/story'
-import { formatRoute } from '../../../route'
+import { formatRoute, type Page } from '../../../route'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStoredWork } from '../../../runtime/storage/stored-work'
-import { CopyLink } from '../../parts/CopyLink'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
-import { useRequest } from '../../parts/use-request'
-import { EmbedCode } from '../../playground/sharing/EmbedCode'
+import { useAsync } from '../../parts/use-async'
+import { problemText, useRequest } from '../../parts/use-request'
+import { shownSlideStore } from '../../picture/slide/shown-slide'
 import { firstExtent, shownNow, type Extent } from '../../playground/sharing/shared-from'
 import { OpenButton } from './OpenButton'
+import { offerOfPage, type PageOffer } from './page-offer'
 import own from './ShareDialog.module.css'
 import { ShareExports } from './ShareExports'
 import { ShareExtent } from './ShareExtent'
-import { ShareLinkRow, type TypedWords } from './ShareLinkRow'
+import { EmbedFold, LinkField, ShareLinkRow, type TypedWords } from './ShareLinkRow'
 
-/** Shares the shown run as a link or as files, and opens shared files. */
+/** Shares what the page shows as a link or as files, and opens shared files. */
 export const ShareDialog = dialogOf('Share', ShareForm)
 
-/** The address of a lesson's step. It is shorter than a run and has the words. */
-function LessonLink({ fragment }: { readonly fragment: string }) {
-  const { run, problem } = useRequest()
-  const link = `${location.origin}${location.pathname}${fragment}`
+function ShareForm({ onClose }: FormProps) {
+  const { viewStore, place } = useStores()
+  const route = useStore(viewStore, (state) => state.route)
+  // The page can change behind the dialog, for example by a dropped file.
+  const key = `${place?.visit} ${formatRoute(route)}`
   return (
-    <div className={own.link}>
-      <div className={own.row}>
-        <span>This step of the lesson</span>
-        <CopyLink link={link} className="btn ink" attempt={run} />
-      </div>
-      <Problem text={problem} />
-      <details className={styles.more}>
-        <summary>Embed in a page</summary>
-        <EmbedCode fragment={fragment} />
-      </details>
-    </div>
+    <>
+      <SharePage key={key} page={route} />
+      <OpenButton onOpened={onClose} />
+    </>
+  )
+}
+
+function SharePage({ page }: { readonly page: Page }) {
+  const offer = useAsync<PageOffer>([], async () => {
+    try {
+      return await offerOfPage(page)
+    } catch (error) {
+      return { type: 'nothing', sentence: problemText(error) }
+    }
+  })
+  if (offer === undefined) return null
+  if (offer.type === 'run') return <ShareRun />
+  return (
+    <>
+      <p className={styles.text}>{offer.sentence}</p>
+      {offer.type !== 'nothing' && (
+        <LinkField label="Link" link={`${location.origin}${location.pathname}${offer.fragment}`} />
+      )}
+      {offer.type === 'lesson' && <ShareStep fragment={offer.fragment} />}
+    </>
   )
 }
 
 /** Shares the run as it was when the dialog was opened, even if the cluster runs on. */
-function ShareForm({ onClose }: FormProps) {
+function ShareRun() {
   const stores = useStores()
   const [shown] = useState(() => shownNow(stores))
   const [steps] = useState(() =>
@@ -53,31 +70,27 @@ function ShareForm({ onClose }: FormProps) {
   const [extent, setExtent] = useState<Extent>(() =>
     shown === null ? 'moment' : firstExtent(shown),
   )
-  const [route] = useState(() => stores.viewStore.getState().route)
   const [words, setWords] = useLinkWords()
-  const isLesson = route.page === 'lesson'
+  if (shown === null) return <p className={styles.text}>There is nothing to share yet.</p>
   return (
     <>
-      {shown === null ? (
-        <p className={styles.text}>There is nothing to share yet.</p>
-      ) : (
-        <>
-          {isLesson ? (
-            <LessonLink fragment={formatRoute(route)} />
-          ) : (
-            <>
-              <ShareExtent shown={shown} steps={steps} extent={extent} onChange={setExtent} />
-              <ShareLinkRow shown={shown} extent={extent} words={words} onWords={setWords} />
-              <MakeLesson words={words} />
-            </>
-          )}
-          <details className={styles.more}>
-            <summary>Save as a file</summary>
-            <ShareExports shown={shown} extent={extent} />
-          </details>
-        </>
-      )}
-      <OpenButton onOpened={onClose} />
+      <ShareExtent shown={shown} steps={steps} extent={extent} onChange={setExtent} />
+      <ShareLinkRow shown={shown} extent={extent} words={words} onWords={setWords} />
+      <MakeLesson words={words} />
+      <ShareExports shown={shown} extent={extent} words={words} />
+    </>
+  )
+}
+
+/** The ways to share a lesson's step other than its link. A lesson that was not found has no step. */
+function ShareStep({ fragment }: { readonly fragment: string }) {
+  const stores = useStores()
+  const [shown] = useState(() => (shownSlideStore.getState() === null ? null : shownNow(stores)))
+  if (shown === null) return null
+  return (
+    <>
+      <EmbedFold fragment={fragment} />
+      <ShareExports shown={shown} extent={firstExtent(shown)} words={{ title: '', note: '' }} />
     </>
   )
 }

@@ -1,19 +1,22 @@
 import { useState } from 'react'
 
-import { fileNameOf, maxFileSize, writeRunFile } from '../../../runtime/recording/run-file'
+import { RequestError } from '../../../core/lib/request-error'
+import { withWords } from '../../../playground/sharing/scenario-link'
+import { shareAsFile } from '../../../playground/sharing/share-run'
+import { fileNameOf, maxFileSize } from '../../../runtime/recording/run-file'
 import { putInPicture } from '../../../runtime/recording/run-picture'
+import { readWords } from '../../../runtime/recording/shared-run'
 import { sizeText } from '../../../runtime/recording/size-text'
-import { inSlices } from '../../../runtime/recording/in-slices'
-import { sentenceOf } from '../../controls/time/shown-sentence'
+import dialogStyles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
-import { shownSlideStore } from '../../picture/slide/shown-slide'
-import { stillOf } from '../../picture/slide/still'
-import { pngOf, svgOfFrame } from '../../picture/slide/saved-frame'
+import { pngOf } from '../../picture/slide/saved-frame'
 import styles from './ShareDialog.module.css'
+import type { TypedWords } from './ShareLinkRow'
+import { holdPicture } from './shown-picture'
 import {
   lastEventOf,
   scenarioShown,
@@ -25,17 +28,19 @@ import {
 interface ShareExportsProps {
   readonly shown: Shown
   readonly extent: Extent
+  readonly words: TypedWords
 }
 
 /** A file, and a sentence about it. */
 type Written = readonly [Blob, string]
 
 /** Saves the run as files, for this page and for other tools. */
-export function ShareExports({ shown, extent }: ShareExportsProps) {
+export function ShareExports(props: ShareExportsProps) {
+  const { shown } = props
   const { run, isBusy, problem } = useRequest()
   const [note, setNote] = useState('')
   useSpoken(note)
-  const { drawFrame, ...writers } = useWriters(shown, extent)
+  const { drawFrame, ...writers } = useWriters(props)
   async function saveAs(ending: keyof typeof writers): Promise<void> {
     setNote('')
     const [file, said] = await writers[ending]()
@@ -65,20 +70,23 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
     </button>
   )
   return (
-    <div className={styles.exports}>
-      {button('Download run', 'raftrun.json')}
-      {button('Download as SVG', 'svg')}
-      <button type="button" className="btn" disabled={isBusy} onClick={() => run(copyAsPng)}>
-        Copy as PNG
-      </button>
-      <details>
-        <summary className="kicker">For other tools</summary>
-        {button('ShiViz log', 'shiviz.log')}
-        {button('Playwright test', 'spec.ts')}
-      </details>
-      <p className="kicker">{note}</p>
-      <Problem text={problem} />
-    </div>
+    <details className={dialogStyles.more}>
+      <summary>Save as a file</summary>
+      <div className={styles.exports}>
+        {button('Download run', 'raftrun.json')}
+        {button('Download as SVG', 'svg')}
+        <button type="button" className="btn" disabled={isBusy} onClick={() => run(copyAsPng)}>
+          Copy as PNG
+        </button>
+        <details>
+          <summary className="kicker">For other tools</summary>
+          {button('ShiViz log', 'shiviz.log')}
+          {button('Playwright test', 'spec.ts')}
+        </details>
+        <p className="kicker">{note}</p>
+        <Problem text={problem} />
+      </div>
+    </details>
   )
 }
 
@@ -86,44 +94,35 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
 const maxEvents = 5000
 
 /** The function that writes each kind of file, by the end of its name, and the one that draws the frame. Large writers are loaded on demand. */
-function useWriters(shown: Shown, extent: Extent) {
+function useWriters({ shown, extent, words }: ShareExportsProps) {
   const stores = useStores()
-  const { selection, stage, grain } = stores.viewStore.getState()
-  // The cluster may run on.
-  const [still] = useState(() => stillOf(stores, selection))
+  const [drawFrame] = useState(() => holdPicture(stores))
   const last = lastEventOf(shown, extent)
   const first =
     last - Math.min(maxEvents, typeof extent === 'object' ? last - extent.after : last) + 1
   const steps = () => stores.cluster.events(first, last, shown.branch)
-  const run = () => sharedFrom(stores, shown, extent)
-  async function drawFrame(): Promise<string> {
-    const slide = shownSlideStore.getState()
-    if (slide !== null) return svgOfFrame(still, slide)
-    if (stage !== 'space') {
-      const { text } = sentenceOf(
-        still.debugStore.getState(),
-        still.clusterStore.getState(),
-        false,
-        grain,
-      )
-      return svgOfFrame(still, { sentence: text })
-    }
-    const { spaceTimeSvg } = await import('../../picture/space-time/space-time-svg')
-    return spaceTimeSvg(await steps())
-  }
+  const run = async () => ({ ...(await sharedFrom(stores, shown, extent)), ...readWords(words) })
   return {
     drawFrame,
     async 'raftrun.json'(): Promise<Written> {
-      const file = new Blob(await inSlices(writeRunFile(await run())), { type: 'application/json' })
-      return [file, sizeProblem(file) ?? `${fileNameOf(shown.header)}, ${sizeText(file.size)}.`]
+      const written = await shareAsFile(await run(), (text) => text)
+      if (written === null) throw new RequestError(`${tooLarge} Share fewer steps.`)
+      const file = new Blob([written.text], { type: 'application/json' })
+      const said = `${fileNameOf(shown.header)}, ${sizeText(file.size)}.`
+      return [file, written.isShortened ? `${said} ${shortened}` : said]
     },
     async svg(): Promise<Written> {
       const drawn = await drawFrame()
       const link = await scenarioShown(stores, shown)
-      const inside = link ?? (await inSlices(writeRunFile(await run()))).join('')
-      const file = new Blob([putInPicture(drawn, inside)], { type: 'image/svg+xml' })
-      const said = `The picture, ${sizeText(file.size)}. It contains the ${link === null ? 'run' : 'scenario'}: drop it on this page to open it.`
-      return [file, sizeProblem(file) ?? said]
+      const written =
+        link === null
+          ? await shareAsFile(await run(), (text) => putInPicture(drawn, text))
+          : { text: putInPicture(drawn, withWords(link, words)), isShortened: false }
+      const file = new Blob([written?.text ?? drawn], { type: 'image/svg+xml' })
+      const size = `The picture, ${sizeText(file.size)}.`
+      if (written === null) return [file, `${size} It doesn’t contain the run. ${tooLarge}`]
+      const said = `${size} It contains the ${link === null ? 'run' : 'scenario'}: drop it on this page to open it.`
+      return [file, written.isShortened ? `${said} ${shortened}` : said]
     },
     async 'shiviz.log'(): Promise<Written> {
       const { shivizLog } = await import('../../picture/space-time/shiviz')
@@ -138,8 +137,5 @@ function useWriters(shown: Shown, extent: Extent) {
   }
 }
 
-/** Warns that this page can't open a file. Null if it can. */
-function sizeProblem({ size }: Blob): string | null {
-  if (size <= maxFileSize) return null
-  return `The file has ${sizeText(size)}, but this page only opens files up to ${sizeText(maxFileSize)}. Share an earlier moment instead.`
-}
+const tooLarge = `The run is larger than the ${sizeText(maxFileSize)} that this page can open.`
+const shortened = `Its quiet stretches are left out, because this page opens files up to ${sizeText(maxFileSize)}.`

@@ -1,9 +1,10 @@
 import { useId } from 'react'
 
 import { maxLinkLength } from '../../../runtime/recording/run-link'
+import { longest } from '../../../runtime/recording/shared-run'
 import { sizeText } from '../../../runtime/recording/size-text'
-import { maxLinkEvents, shareWithoutQuiet, withWords } from '../../../playground/sharing/share-run'
-import { longest } from '../../../playground/sharing/scenario-link'
+import { withWords } from '../../../playground/sharing/scenario-link'
+import { maxLinkEvents, shareWithoutQuiet } from '../../../playground/sharing/share-run'
 import { panelOf } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
@@ -30,19 +31,32 @@ interface ShareLinkRowProps extends WordsProps {
   readonly extent: Extent
 }
 
-/** The link with its length and a button that copies it. If the link is very long, it suggests other ways. */
-export function ShareLinkRow({ shown, extent, ...fields }: ShareLinkRowProps) {
+/** The link to a run, and the fields of its title and note. A run that is too long for a link has them for its file. */
+export function ShareLinkRow({ shown, extent, words, onWords }: ShareLinkRowProps) {
   const made = useShareLink(shown, extent)
   useSpoken(stateWords(made))
+  const link = made.type === 'made' && made.link !== null ? withWords(made.link, words) : null
+  return (
+    <>
+      {link === null ? (
+        <MissingLink made={made} />
+      ) : (
+        <LinkField label="Link to this moment" link={link} />
+      )}
+      <WordFields words={words} onWords={onWords} />
+      {link !== null && <EmbedFold fragment={new URL(link).hash} />}
+    </>
+  )
+}
+
+function MissingLink({ made }: { readonly made: ShareLink }) {
   if (made.type === 'failed') return <Problem text={made.problem} />
-  if (made.type === 'making')
-    return (
-      <p className={styles.text}>
-        Writing the link<span aria-hidden="true">: {Math.round(made.done * 100)} %</span>
-      </p>
-    )
-  if (made.link === null) return <p className={styles.text}>{stateWords(made)}</p>
-  return <Link key={made.link} link={made.link} {...fields} />
+  if (made.type === 'made') return <p className={styles.text}>{stateWords(made)}</p>
+  return (
+    <p className={styles.text}>
+      Writing the link<span aria-hidden="true">: {Math.round(made.done * 100)} %</span>
+    </p>
+  )
 }
 
 /** The text in place of a missing link. */
@@ -53,14 +67,14 @@ function stateWords(made: ShareLink): string {
   return 'This run is too long for a link. Share fewer steps, or download it and drop the file on this page to open it.'
 }
 
-function Link({ link: bare, words, onWords }: WordsProps & { readonly link: string }) {
+/** A link with its length, and a button that copies it. If the link is very long, it suggests a file. */
+export function LinkField({ label, link }: Readonly<Record<'label' | 'link', string>>) {
   const id = useId()
-  const link = withWords(bare, words)
   const { run, problem } = useRequest()
   return (
     <div className={own.link}>
       <label htmlFor={id} className="kicker">
-        Link to this moment
+        {label}
       </label>
       <div className={own.row}>
         <input
@@ -75,27 +89,37 @@ function Link({ link: bare, words, onWords }: WordsProps & { readonly link: stri
       <p className={`kicker ${own.length}`}>
         {link.length > maxLinkLength
           ? `${sizeText(link.length)}: some programs cut off links that are so long. A file always works.`
-          : `${link.length} characters. Nothing is sent to a server: the run is in the link itself.`}
+          : `${link.length} characters. Nothing is sent to a server.`}
       </p>
       <Problem text={problem} />
-      <div className={own.row}>
-        {(['title', 'note'] as const).map((name) => (
-          <input
-            key={name}
-            className="field"
-            aria-label={`${name === 'title' ? 'Title' : 'Note'} for the reader`}
-            placeholder={name === 'title' ? 'Title (optional)' : 'Note (optional)'}
-            maxLength={longest[name]}
-            value={words[name]}
-            onChange={({ target }) => onWords({ ...words, [name]: target.value })}
-          />
-        ))}
-      </div>
-      <details className={styles.more}>
-        <summary>Embed in a page</summary>
-        <EmbedCode fragment={new URL(link).hash} />
-      </details>
     </div>
+  )
+}
+
+function WordFields({ words, onWords }: WordsProps) {
+  return (
+    <div className={`${own.link} ${own.row}`}>
+      {(['title', 'note'] as const).map((name) => (
+        <input
+          key={name}
+          className="field"
+          aria-label={`${name === 'title' ? 'Title' : 'Note'} for the reader`}
+          placeholder={name === 'title' ? 'Title (optional)' : 'Note (optional)'}
+          maxLength={longest[name]}
+          value={words[name]}
+          onChange={({ target }) => onWords({ ...words, [name]: target.value })}
+        />
+      ))}
+    </div>
+  )
+}
+
+export function EmbedFold({ fragment }: { readonly fragment: string }) {
+  return (
+    <details className={`${styles.more} ${own.link}`}>
+      <summary>Embed in a page</summary>
+      <EmbedCode fragment={fragment} />
+    </details>
   )
 }
 

@@ -3,11 +3,15 @@ import { debugPage } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { openRunFile } from '../../playground/sharing/show-run'
 
-/** Opens a run, a scenario, a trace, a history or the workshop's code. Rejects with the reason if it can't. */
+/**
+ * Opens a run, a scenario, a trace, a history or the workshop's code. Rejects with the reason if it can't. A run gets a
+ * page of its own, unless the caller gives another `openRun`.
+ */
 export async function openAnyFile(
   file: File,
   stores: Stores,
   onProgress: (done: number) => void = () => {},
+  openRun: typeof openRunFile = openRunFile,
 ): Promise<void> {
   const { viewStore } = stores
   if (/\.[cm]?js$/iu.test(file.name))
@@ -20,5 +24,5 @@ export async function openAnyFile(
     await (await import('../../../playground/store/scenario-store')).openScenarioFile(file)
     return navigate(viewStore, debugPage('scenario'))
   }
-  return openRunFile(file, stores, onProgress)
+  return openRun(file, stores, onProgress)
 }

@@ -14,7 +14,7 @@ import {
   type Page,
 } from '../../../route'
 import type { Stores } from '../../parts/stores'
-import { showRun } from '../../playground/sharing/show-run'
+import { showFile, showRun } from '../../playground/sharing/show-run'
 import { openAnyFile } from './open-any-file'
 
 /**
@@ -65,11 +65,8 @@ async function load(
     case 'demo':
       await (await import('./open-demo')).openDemo(link, stores)
       return pageOfRun(link)
-    case 'file': {
-      const { fetchFile } = await import('../../parts/files/fetch-file')
-      await openAnyFile(await fetchFile(fieldOf(link, 'file') ?? ''), stores, onProgress)
-      return pageOfRun(link)
-    }
+    case 'file':
+      return openFileLink(link, stores, onProgress)
     case 'scenario':
       return (await import('./open-scenario')).openScenarioLink(link, stores)
     case 'chaos':
@@ -93,4 +90,20 @@ async function load(
       return pageOfRun(link)
     }
   }
+}
+
+/** A run stays at the link's address. Any other kind of file leaves for its own page. */
+async function openFileLink(
+  link: string,
+  stores: Stores,
+  onProgress: (done: number) => void,
+): Promise<Page> {
+  const { fetchFile } = await import('../../parts/files/fetch-file')
+  const file = await fetchFile(fieldOf(link, 'file') ?? '')
+  let page: Page = pageOfRun(link)
+  await openAnyFile(file, stores, onProgress, async () => {
+    const { openFile } = await import('../../../playground/sharing/share-run')
+    page = await showFile(await openFile(file, onProgress), link, stores)
+  })
+  return page
 }

@@ -15,7 +15,7 @@ import {
   type Page,
 } from '../../../route'
 import type { Stores } from '../../parts/stores'
-import { showRun, takeOpenedFile } from '../../playground/sharing/show-run'
+import { showFile, takeOpenedFile } from '../../playground/sharing/show-run'
 
 /** Continues a stored “what if”, and returns its page. Without it, the page of the demo, lesson or link opens. */
 export async function openWhatIf(link: string, stores: Stores): Promise<Page> {
@@ -58,6 +58,5 @@ export async function openSavedFile(
     if (saved == null) throw new RequestError('This browser doesn’t have that file. Open it again.')
     return openRunText(saved.text, onProgress)
   }
-  await showRun(takeOpenedFile(id) ?? (await read()), stores)
-  return pageOfRun(link)
+  return showFile(takeOpenedFile(id) ?? (await read()), link, stores)
 }

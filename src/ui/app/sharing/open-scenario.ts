@@ -29,9 +29,13 @@ export async function openScenarioLink(fragment: string, stores: Stores): Promis
   const page = debugPage('scenario', fragment)
   if (parsed.type === 'bad') {
     const [{ line, column, sentence } = { line: 1, column: 1, sentence: '' }] = parsed.errors
+    // Without a length, only a last line that is unfinished suggests that the link has lost its end.
+    const mayBeCut =
+      link.length === null && parsed.errors.some((each) => each.line === text.split('\n').length)
+    const advice = mayBeCut ? ' The link ends in an unfinished line, so it may be cut off.' : ''
     addNotice(
       clusterStore,
-      `The scenario of this link has an error in line ${line}, column ${column}: ${shortened(sentence)}`,
+      `The scenario of this link has an error in line ${line}, column ${column}: ${shortened(sentence)}${advice}`,
     )
     // The page needs servers to draw. A frame shows only the error.
     if (stores.place !== undefined) await cluster.requestLive({ type: 'newCluster', servers: 5 })

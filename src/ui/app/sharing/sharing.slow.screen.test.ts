@@ -3,6 +3,8 @@ import { describe, expect, it, vi } from 'vitest'
 
 import { worldHash } from '../../../core/world/hash'
 import type { World } from '../../../core/world/world'
+import { encodeRunFile } from '../../../runtime/recording/run-file'
+import { firstCommits } from '../../../playground/testing/shared-runs'
 import { finish } from '../../../runtime/recording/shared-run'
 import { storyOfRun } from '../../../playground/sharing/lesson/run-lesson'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
@@ -17,8 +19,17 @@ import { CompareView } from '../../playground/compare/CompareView'
 import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import { scenarioShown, shownNow, type Shown } from '../../playground/sharing/shared-from'
 import { replaceGlobal, savedBy } from '../testing/browser-outputs'
-import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
-import { all, arrivesAt, find, noticesOf, one, textsOf } from '../testing/read-page'
+import { openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
+import {
+  all,
+  arrivesAt,
+  becomes,
+  find,
+  noticesOf,
+  one,
+  seesTexts,
+  textsOf,
+} from '../testing/read-page'
 import { shortLesson } from '../testing/slides'
 import { LinkPage } from './LinkPage'
 import { OpenRun } from './OpenRun'
@@ -292,13 +303,12 @@ describe('the link of a run', () => {
 
   it('is the address of the step in a lesson', async () => {
     const app = await openSharing('#/learn/one-server/log')
-    await share(app)
-    expect(textOf()).not.toContain('Link to this moment')
+    app.viewStore.setState({ dialog: 'share' })
     await app.press('Copy link')
     await sees('Link copied')
     expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#/learn/one-server/log`)
     expect(await scenarioShown(app, shownNow(app) as Shown)).toMatch(
-      /^#\/scenario\?text=title\+%22One\+server.*&step=log$/u,
+      /^#\/scenario\?length=\d+&text=title\+%22One\+server.*&step=log$/u,
     )
   })
 })
@@ -328,20 +338,18 @@ it('a lesson gets the title and the note that were typed for the link', async ()
 })
 
 describe('a file', () => {
-  it('is saved in each format, and the run and the picture open again', async () => {
+  it('is saved in each format, and the run and the picture open again with the title and the note', async () => {
     const app = await openSharing()
     const sent = worldOf(app)
     await share(app)
+    await app.user.type(await one('[aria-label="Title for the reader"]'), 'Week 5')
+    await app.user.type(await one('[aria-label="Note for the reader"]'), 'Who & why?')
     const run = await savedBy(() => app.press('Download run'))
     expect(run.name).toMatch(/^[\w-]+\.raftrun\.json$/u)
     await sees(`${run.name}, `)
     const log = await savedBy(() => app.press('ShiViz log'))
     const test = await savedBy(() => app.press('Playwright test'))
-    app.viewStore.setState({ stage: 'space' })
     await sees('A test that does the same.')
-    await app.press('Close')
-    await waitFor(() => expect(controls('Download run')).toEqual([]))
-    await share(app)
     const picture = await savedBy(() => app.press('Download as SVG'))
     await sees('It contains the run: drop it on this page to open it.')
     expect([log, test, picture].map(({ name }) => name.replace(/^[\w-]+/u, ''))).toEqual([
@@ -358,7 +366,7 @@ describe('a file', () => {
       await share(reader)
       await reader.user.upload(find('input[type=file]'), file)
       await waitFor(() => expect(worldHash(worldOf(reader))).toBe(worldHash(sent)))
-      await arrivesAt(/^#\/run\?opened=/u)
+      await arrivesAt(/^#\/run\?opened=[^&]+&title=Week\+5&note=Who\+%26\+why%3F$/u)
       expect(noticesOf(reader)).toEqual([])
       reader.close()
     }
@@ -392,7 +400,7 @@ describe('a file', () => {
       'a link',
       'mail.txt',
       `https://example.org/${scenarioLink(election)}`,
-      /^#\/scenario\?text=cluster/u,
+      /^#\/scenario\?length=\d+&text=cluster/u,
     ],
     ['a trace', 'out.log', '{"ev":"start","node":"n1"}', /^#\/trace/u],
     ['a history', 'history.edn', '[0 :invoke :read nil]', /^#\/trace/u],
@@ -490,6 +498,26 @@ describe('a link', () => {
     await arrivesAt('#/debug/scenario')
     expect(String(fetch.mock.calls[0]?.[0])).toBe(`${location.origin}/runs/mine.raft`)
     expect(scenarioStore.getState()).toMatchObject({ name: 'mine', text: election })
+  })
+
+  it.each([
+    ['', 'Week 5 Who wins?'],
+    ['&title=Mine', 'Mine'],
+  ])('to a run’s file on this site, followed by “%s”, shows “%s”', async (fields, shown) => {
+    const file = encodeRunFile({ ...firstCommits(), title: 'Week 5', note: 'Who wins?' })
+    replaceGlobal('fetch', async () => new Response(file))
+    await openLink(`#/run?file=week.raftrun.json${fields}`)
+    await seesTexts('[data-link-title]', [shown])
+  })
+
+  it('to a lesson that is cut off says so', async () => {
+    await openLink(scenarioLink(shortLesson).slice(0, -20))
+    await sees('This link is cut off')
+  })
+
+  it('without a length says that it may be cut off, if its last line has an error', async () => {
+    const app = await openLink('#/scenario?text=cluster+S1%0Asay+%22One+ser')
+    await becomes(() => noticesOf(app), [expect.stringContaining('it may be cut off')])
   })
 
   const missing = 'could not be loaded from this site. If you have the file, drop it here.'

@@ -308,7 +308,7 @@ right "Lead" "It needs votes."`)
     await says(/^The end/u)
     const sandbox = app.places.sandbox.cluster.state().branches
     await app.press('Try it yourself')
-    await arrivesAt(/^#\/scenario\?text=.*&try=/u)
+    await arrivesAt(/^#\/scenario\?length=.*&try=/u)
     expect(titleOfRun(location.hash)).toBe('Two questions')
     expect(app.cluster.isPlaying()).toBe(false)
     const servers = () => Object.keys(app.clusterStore.getState().world?.servers ?? {})

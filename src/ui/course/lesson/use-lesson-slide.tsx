@@ -1,4 +1,4 @@
-import { useEffect, useMemo, type ReactNode } from 'react'
+import { useMemo, type ReactNode } from 'react'
 
 import type { Lesson, Question as LessonQuestion } from '../../../course/lesson/lesson'
 import type { Move } from '../../../playground/debug/debugger'
@@ -12,7 +12,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPresenting } from '../../playground/present/use-full-screen'
 import type { SlideContent } from '../../picture/slide/Slide'
 import { hasEntries } from '../../picture/rows/use-row-parts'
-import { shownSlideStore } from '../../picture/slide/shown-slide'
+import { useShownSlide } from '../../picture/slide/shown-slide'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { MethodRows } from './Method'
@@ -96,15 +96,8 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       slidePlayer.steps.length > 1 ? <ProgressBar lesson={lesson} player={slidePlayer} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
-  useSharedFrame(content, text)
+  useShownSlide({ spec, view: content.view, still, sentence: text })
   return { content, puzzle, slidePlayer }
-}
-
-function useSharedFrame({ spec, view, still }: SlideContent, sentence: string): void {
-  useEffect(() => {
-    shownSlideStore.setState({ spec, view, still, sentence }, true)
-    return () => shownSlideStore.setState(null, true)
-  }, [spec, view, still, sentence])
 }
 
 /** A puzzle shows no steps, because they are its solution. Its keys look through the learner's moves. */

@@ -71,6 +71,7 @@ export function LogTable({
       data-form={layout.form}
       data-compact={layout.isCompact}
       data-low={layout.rowHeight < lowRowHeight}
+      data-scrolled={!scroll.isFollowing}
       data-names={model.content.head}
       aria-label="Logs"
     >

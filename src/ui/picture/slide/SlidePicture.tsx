@@ -52,6 +52,8 @@ interface SlidePictureProps {
   readonly isMoving?: boolean | undefined
   /** The chart of the part `futures`. */
   readonly futures?: ReactNode
+  /** Rows to show instead of the cluster's. */
+  readonly rows?: ReactNode
 }
 
 /** The ring and the rows, as large as their box allows: side by side, or in an upright box one above the other. */
@@ -130,10 +132,12 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
       {hasRows && (
         <div className={styles.logs}>
           <Region name="The logs">
-            <SlideRows
-              hasLogs={view !== 'ring'}
-              showsTerms={view === 'logs' || inset === 'fields'}
-            />
+            {props.rows ?? (
+              <SlideRows
+                hasLogs={view !== 'ring'}
+                showsTerms={view === 'logs' || inset === 'fields'}
+              />
+            )}
           </Region>
         </div>
       )}

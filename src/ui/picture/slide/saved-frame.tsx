@@ -1,14 +1,16 @@
-import { Fragment } from 'react'
+import { Fragment, type ReactNode } from 'react'
 
 import { RequestError } from '../../../core/lib/request-error'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, type Stores } from '../../parts/stores'
+import { StepContext } from '../layout/stage-context'
 import { StepMarks } from '../stage/world/StepMarks'
 import type { SlideFrame } from './shown-slide'
 import { SlidePicture } from './SlidePicture'
 import styles from './SlidePicture.module.css'
 import { drawAside, untilDrawn } from './still'
 import { svgOf } from './svg-of'
+import { CopiedView, type ViewCopy } from './view-copy'
 
 /** Messages have the plain words that they have on the screen. */
 const specOfRun: PictureSpec = {
@@ -16,18 +18,44 @@ const specOfRun: PictureSpec = {
   parts: new Set([...usualSpec.parts].filter((part) => part !== 'names')),
 }
 
-/** The ring, the rows and their sentence as an SVG file. */
-export async function svgOfFrame(still: Stores, frame: SlideFrame): Promise<string> {
-  const { spec = specOfRun, view, sentence } = frame
+/** The ring, the rows and their sentence as an SVG file, in the proportions of a slide. `logs` replaces the rows. */
+export function svgOfFrame(
+  still: Stores,
+  frame: SlideFrame,
+  logs: ViewCopy | null,
+): Promise<string> {
+  const { spec = specOfRun, view, step, sentence } = frame
   const Marks = spec.kind === 'run' ? StepMarks : Fragment
-  const { element, remove } = drawAside(
+  const picture = (
+    <Marks>
+      <SlidePicture spec={spec} view={view} rows={logs && <CopiedView copy={logs} />} />
+    </Marks>
+  )
+  return svgWithSentence(
     styles.file,
     <StoresContext value={frame.still ?? still}>
-      <Marks>
-        <SlidePicture spec={spec} view={view} />
-      </Marks>
-      <p data-saved-sentence>{sentence}</p>
+      {step === undefined ? picture : <StepContext value={step}>{picture}</StepContext>}
     </StoresContext>,
+    sentence,
+  )
+}
+
+/** Any other view and its sentence as an SVG file, at the size that the view has on the screen. */
+export function svgOfView(copy: ViewCopy, sentence: string): Promise<string> {
+  return svgWithSentence(styles.viewFile, <CopiedView copy={copy} />, sentence)
+}
+
+async function svgWithSentence(
+  className: string | undefined,
+  picture: ReactNode,
+  sentence: string,
+): Promise<string> {
+  const { element, remove } = drawAside(
+    className,
+    <>
+      {picture}
+      <p data-saved-sentence>{sentence}</p>
+    </>,
   )
   // A browser's translator would have reached only some of the words when the file is made.
   element.translate = false

@@ -119,7 +119,11 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
 
 /** Writes the shown run down as a scenario, which takes a while if the run is long. */
 function WriteRun({ attempt }: Attempting) {
-  const { cluster } = useStores()
+  const { cluster, viewStore } = useStores()
+  // The lesson editor shows a preview, but its cluster is the sandbox's.
+  const label = useFrameStore(viewStore, ({ route }) =>
+    route.page === 'edit' ? 'From the sandbox' : 'From this run',
+  )
   const [done, setDone] = useState<number | null>(null)
 
   async function write(): Promise<void> {
@@ -143,7 +147,7 @@ function WriteRun({ attempt }: Attempting) {
       disabled={done !== null}
       onClick={() => attempt(write)}
     >
-      {done === null ? 'From this run' : `Writing ${Math.round(done * 100)} %`}
+      {done === null ? label : `Writing ${Math.round(done * 100)} %`}
     </button>
   )
 }

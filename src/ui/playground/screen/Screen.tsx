@@ -84,7 +84,7 @@ function Parts() {
       >
         <h1 className="vh">Raft playground</h1>
         <Summary />
-        <div className={styles.stage}>
+        <div className={styles.stage} data-shown-view>
           <Region key={view} name="This view">
             {view === 'ring' && <Stage />}
             {view === 'space' && <SpaceTime />}

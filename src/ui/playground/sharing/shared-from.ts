@@ -114,7 +114,7 @@ export async function scenarioShown(
   { viewStore }: Stores,
   { branch, world, length }: Shown,
 ): Promise<string | null> {
-  const { route } = viewStore.getState()
+  const { route, stage } = viewStore.getState()
   if (route.page === 'lesson') {
     const { lessonText } = await import('./lesson-text')
     const text = lessonText(route.name)
@@ -122,5 +122,6 @@ export async function scenarioShown(
   }
   const { text, run, branch: own } = scenarioRunStore.getState()
   const isShown = run?.status === 'done' && own === branch && world.count === length
-  return isShown ? scenarioLink(text) : null
+  // A link to a scenario opens the ring.
+  return isShown && stage === 'ring' ? scenarioLink(text) : null
 }

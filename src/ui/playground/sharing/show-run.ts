@@ -1,8 +1,9 @@
 import { RequestError } from '../../../core/lib/request-error'
-import { openedLink } from '../../../route'
+import { openedLink, pageOfRun, type Page } from '../../../route'
 import { newRunName } from '../../../runtime/cluster/reload/settings'
 import { inSlices } from '../../../runtime/recording/in-slices'
 import type { Opened } from '../../../runtime/recording/shared-run'
+import { withWords, wordsIn } from '../../../playground/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { stopScenario } from '../../../playground/store/scenario-run-store'
@@ -30,6 +31,17 @@ export async function showRun(opened: Opened, stores: Stores): Promise<void> {
   for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
 }
 
+/**
+ * Shows the run of the file at an address, and returns its page. That page's address gets the file's title and note,
+ * unless it has its own, so that they are shown and passed on like those of a link.
+ */
+export async function showFile(opened: Opened, link: string, stores: Stores): Promise<Page> {
+  await showRun(opened, stores)
+  const { title, note } = wordsIn(link)
+  const hasWords = title !== null || note !== null
+  return pageOfRun(opened.type === 'refused' || hasWords ? link : withWords(link, opened.run))
+}
+
 /** Opens a file that holds a run, and shows it on a page of its own. Rejects with the reason if it can't. */
 export async function openRunFile(
   file: File,
@@ -39,9 +51,7 @@ export async function openRunFile(
   const { viewStore, place } = stores
   const { openFile } = await import('../../../playground/sharing/share-run')
   const opened = await openFile(file, onProgress)
-  const { route } = viewStore.getState()
-  const isLinked = route.page === 'link' && route.kind === 'file'
-  if (opened.type === 'refused' || isLinked) return showRun(opened, stores)
+  if (opened.type === 'refused') return showRun(opened, stores)
   if (place === undefined) {
     navigate(viewStore, { page: 'sandbox' })
     return showRun(opened, stores)
