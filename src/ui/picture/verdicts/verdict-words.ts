@@ -39,7 +39,8 @@ export function safetyWords(
     return { state: 'open', text: 'checking…', detail, event: null }
   }
   const detail =
-    'So far the servers have kept every safety rule, and the answers to clients are linearizable.'
+    'So far the servers have kept every safety rule, and the answers to clients are linearizable. ' +
+    'This covers the run since its story began, and checks about 1,000 operations at a time.'
   return { state: 'ok', text: 'Safe so far', detail, event: null }
 }
 
