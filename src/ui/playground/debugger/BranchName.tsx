@@ -55,8 +55,8 @@ export function BranchName({ id, name, onDone }: BranchNameProps) {
       onKeyDown={onKeyDown}
       onBlur={(event) => {
         if (isDone.current) return
-        take(event.currentTarget.value)
-        leave(false)
+        // A name that is refused stays in its field.
+        if (take(event.currentTarget.value)) leave(false)
       }}
     />
   )
