@@ -4,7 +4,8 @@ import type { TestInfo } from '@playwright/test'
 
 import { expect, test as base, type Cluster } from '../kit/playwright/index'
 import { replay } from '../src/core/world/replay'
-import { openLink, openRunText } from '../src/playground/sharing/share-run'
+import { openLink } from '../src/playground/sharing/read-run-link'
+import { openRunText } from '../src/playground/sharing/share-run'
 
 /* What a failed test tells its author. Every test here fails on purpose, which the list reporter marks with a cross. */
 

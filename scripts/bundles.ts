@@ -11,7 +11,8 @@ const sandbox = [
   'ui/playground/debugger/StopBand.tsx',
 ]
 const link = ['ui/app/sharing/LinkPage.tsx', 'playground/debug/branches/open-branches.ts']
-const readLink = 'playground/sharing/share-run.ts'
+const readLink = 'playground/sharing/read-run-link.ts'
+const readFile = 'playground/sharing/share-run.ts'
 const frame = 'ui/app/embed/open-embed.tsx'
 
 /** The lazy files of `src` that the commonest addresses need at once. The built files are cut to fit them. */
@@ -32,7 +33,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   ...commonPages,
   debug: sandbox,
   rule: [...sandbox, ...link, 'ui/app/sharing/open-rule-run.ts'],
-  file: commonPages.run,
+  file: [...commonPages.run, readFile],
   opened: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
   whatIf: [...commonPages.run, talk, 'ui/app/sharing/open-saved-page.ts'],
   scenario: [...link, 'ui/app/sharing/open-scenario.ts', 'ui/picture/stage/world/StepMarks.tsx'],

@@ -1,14 +1,7 @@
-import {
-  currentConfiguration,
-  entryAt,
-  isJoint,
-  type Configuration,
-  type Entry,
-  type RaftNode,
-  type ServerId,
-} from '../raft/index'
+import { entryAt, isJoint, type Entry, type RaftNode, type ServerId } from '../raft/index'
 import { isRoutine, type ServerDecision } from '../server/server'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
+import { configurationAt } from './configuration-at'
 import { describeDecision } from './decision-words'
 import { describeEntry } from './operation-words'
 import { quietSentence } from './quiet-words'
@@ -67,22 +60,6 @@ function entryOf(decision: ServerDecision, { log }: RaftNode): Entry | undefined
   if (decision.type !== 'proposed' && decision.type !== 'applied') return undefined
   const entry = entryAt(log, decision.index)
   return decision.type === 'proposed' && entry?.term !== decision.term ? undefined : entry
-}
-
-/**
- * The configuration in force when a decision was made: changes later in the same step do not count
- * yet.
- */
-export function configurationAt(
-  raft: RaftNode,
-  decisions: readonly ServerDecision[],
-  decision: ServerDecision,
-): Configuration {
-  const changed = decisions
-    .slice(decisions.indexOf(decision))
-    .find((each) => each.type === 'configurationTaken')
-  const before = raft.configurations.findLast(({ index }) => index < (changed?.index ?? Infinity))
-  return before?.configuration ?? currentConfiguration(raft)
 }
 
 const milestones: ReadonlySet<ServerDecision['type']> = new Set([

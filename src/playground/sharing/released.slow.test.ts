@@ -11,7 +11,8 @@ import { checkLinearizability } from '../../judge/linearizability/linearizabilit
 import { version } from '../../core/lib/version'
 import { apply } from '../../core/world/apply'
 import { newWorld } from '../../core/world/new-world'
-import { openFile, openLink, shareAsLink } from './share-run'
+import { openLink } from './read-run-link'
+import { openFile, shareAsLink } from './share-run'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 
 /* Never replace these recordings: users have others like them. If one fails, put the change behind a new rule. */

@@ -7,7 +7,8 @@ import { encodeRunFile, maxFileSize } from '../../runtime/recording/run-file'
 import { maxLinkLength } from '../../runtime/recording/run-link'
 import type { SharedRun } from '../../runtime/recording/shared-run'
 import { firstCommits, scenarioRun, sharedRun } from '../testing/shared-runs'
-import { openFile, openLink, openRunText, shareAsFile, shareAsLink } from './share-run'
+import { openLink } from './read-run-link'
+import { openFile, openRunText, shareAsFile, shareAsLink } from './share-run'
 
 const run = firstCommits()
 const last = run.moment

@@ -1,24 +1,9 @@
-import { pack, unpack } from '../../runtime/adapters/compress'
+import { pack } from '../../runtime/adapters/compress'
 import { readText, withoutFence } from '../../runtime/adapters/decode-text'
 import { reasonOf } from '../../core/lib/reason-of'
-import {
-  formatOf,
-  briefFormatOf,
-  isKnown,
-  readRun,
-  writeRun,
-} from '../../runtime/recording/run-codec'
+import { formatOf, briefFormatOf, writeRun } from '../../runtime/recording/run-codec'
 import { maxFileSize, readRunFile, tooLarge, writeRunFile } from '../../runtime/recording/run-file'
-import {
-  damagedLink,
-  linkText,
-  maxLinkBytes,
-  maxLinkLength,
-  newerLink,
-  openedLink,
-  parseLink,
-  linkTooLong,
-} from '../../runtime/recording/run-link'
+import { linkText, maxLinkBytes, maxLinkLength } from '../../runtime/recording/run-link'
 import { takeFromPicture } from '../../runtime/recording/run-picture'
 import {
   refused,
@@ -27,12 +12,10 @@ import {
   type Progress,
 } from '../../runtime/recording/shared-run'
 import { withoutQuiet } from '../../runtime/recording/quiet-stretches'
-import { recordedFrom } from '../../runtime/recording/cut-run'
-import { verifyRun, type Verified } from '../../runtime/recording/verify-run'
+import { verifyRun } from '../../runtime/recording/verify-run'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { parseScenarioLink } from './scenario-link'
-
-type OnProgress = (done: number) => void
+import { verified, type OnProgress } from './verified'
 
 /**
  * The fragment of a link to a run, however long it is; null if the run is longer than any link can
@@ -106,18 +89,6 @@ async function linkIn(
   return bytes === null ? null : linkText(await pack(bytes), run, format)
 }
 
-/** Opens the run in the fragment of an address; null if there is none. */
-export async function openLink(fragment: string, onProgress?: OnProgress): Promise<Opened | null> {
-  const link = parseLink(fragment)
-  if (link === null) return null
-  if (!isKnown(link.version)) return refused(link.data === '' ? damagedLink : newerLink)
-  const unpacked = await unpack(link.data, maxLinkBytes)
-  if (unpacked.type === 'tooMuch') return refused(linkTooLong)
-  if (unpacked.type === 'foreign' || unpacked.bytes.length === 0) return refused(damagedLink)
-  const found = await inSlices(readRun(unpacked.bytes), onProgress)
-  return verified(openedLink(link, found), onProgress)
-}
-
 /** Opens a `.raftrun.json`, or a picture that contains one. A file that is too large is not read at all. */
 export async function openFile(
   file: Pick<File, 'size' | 'arrayBuffer'>,
@@ -142,27 +113,4 @@ export async function linkInPicture(
   if (!/\.svg$/i.test(file.name) || file.size > maxFileSize) return null
   const text = takeFromPicture(await readText(file, maxFileSize / 1e6))
   return parseScenarioLink(text) === null ? null : text
-}
-
-/** Folds the run again before it is shown. Each branch with a different result adds a complaint. */
-async function verified(opened: Opened, onProgress?: OnProgress): Promise<Opened> {
-  if (opened.type === 'refused') return opened
-  const { run, divergences } = await inSlices(verifyCut(opened.run), onProgress)
-  const sentences = divergences.map(({ sentence }) => sentence)
-  const complaints = [...opened.complaints, ...sentences]
-  const lacksHash =
-    complaints.length === 0 && [opened.run.hash, opened.run.beside?.hash].includes(NaN)
-  return { ...opened, run, complaints, ...(lacksHash && { lacksHash }) }
-}
-
-/**
- * Earlier releases cut a run while its time ran, and did not record that it ran. Such a run is replayed with the speed
- * of its image, if that makes it agree with its hash.
- */
-function* verifyCut(run: SharedRun): Generator<Progress, Verified> {
-  const verdict = yield* verifyRun(run)
-  const { image } = run.header
-  if (verdict.divergences.length === 0 || image === null || image.perMille === 0) return verdict
-  const running = yield* verifyRun({ ...run, ...recordedFrom(run.header, image, run) })
-  return running.divergences.length === 0 ? running : verdict
 }

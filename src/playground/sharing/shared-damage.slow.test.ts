@@ -7,7 +7,8 @@ import { encodeRunFile, maxFileSize } from '../../runtime/recording/run-file'
 import { maxLinkBytes } from '../../runtime/recording/run-link'
 import { finish, type BesideBranch, type SharedRun } from '../../runtime/recording/shared-run'
 import { figure8, pairOf } from '../testing/shared-pairs'
-import { openFile, openLink, shareAsLink } from './share-run'
+import { openLink } from './read-run-link'
+import { openFile, shareAsLink } from './share-run'
 
 let run: SharedRun
 let beside: BesideBranch

@@ -7,7 +7,8 @@ import { worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import type { SharedRun, Opened } from '../../runtime/recording/shared-run'
-import { openFile, openLink, openRunText, shareAsLink } from './share-run'
+import { openLink } from './read-run-link'
+import { openFile, openRunText, shareAsLink } from './share-run'
 
 /**
  * Other values for all defaults, as if they had changed since the links were made, and an option and a rule

@@ -1,6 +1,5 @@
 import { createStore } from 'zustand/vanilla'
 
-import { readTextStart } from '../../runtime/adapters/decode-text'
 import { RequestError } from '../../core/lib/request-error'
 import { isTooLong, limits } from '../../runtime/scenario/language/words'
 
@@ -70,6 +69,7 @@ export const tooLong = 'This text is too long: a scenario has at most 256 KiB an
 export async function openScenarioFile(
   file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
 ): Promise<void> {
+  const { readTextStart } = await import('../../runtime/adapters/decode-text')
   const text = await readTextStart(file, limits.bytes + 1)
   if (isTooLong(text)) throw new RequestError(tooLong)
   openScenario(text, file.name)

@@ -15,7 +15,7 @@ import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { runScenario } from '../../runtime/scenario/run/run'
 import { openDebugger } from '../debug/open-debugger'
 import { countsOf, total } from './plot/episodes'
-import { openLink } from '../sharing/share-run'
+import { openLink } from '../sharing/read-run-link'
 import { linkedRun } from '../testing/linked-run'
 import { lastPlot } from './timeline/plot-versions'
 import {

@@ -6,7 +6,7 @@ import { replay, type Recorded } from '../../core/world/replay'
 import type { World } from '../../core/world/world'
 import { finish } from '../../runtime/recording/shared-run'
 import { storyOfRun } from '../sharing/lesson/run-lesson'
-import { openLink } from '../sharing/share-run'
+import { openLink } from '../sharing/read-run-link'
 import type { StoryStep } from '../story/story-step'
 
 /** A recording with its events and its story. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 
 import type { SharedRun } from '../../runtime/recording/shared-run'
-import { openLink } from '../sharing/share-run'
+import { openLink } from '../sharing/read-run-link'
 
 /** Links in this folder that were recorded in a browser, with batches, slow writes and crashes. */
 export const liveRuns = [

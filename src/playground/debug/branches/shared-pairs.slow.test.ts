@@ -11,7 +11,8 @@ import { decodeRunFile } from '../../../runtime/recording/testing/decode-run-fil
 import { maxLinkLength } from '../../../runtime/recording/run-link'
 import { finish, type SharedRun } from '../../../runtime/recording/shared-run'
 import { verifyRun } from '../../../runtime/recording/verify-run'
-import { openFile, openLink, shareAsLink } from '../../sharing/share-run'
+import { openLink } from '../../sharing/read-run-link'
+import { openFile, shareAsLink } from '../../sharing/share-run'
 import { branchCalled, drawnFork, figure8, pairOf } from '../../testing/shared-pairs'
 import { partingOf } from './branch-relations'
 

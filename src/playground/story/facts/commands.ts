@@ -1,5 +1,5 @@
 import type { DecisionOf } from '../../../core/explain/phrase'
-import { configurationAt } from '../../../core/explain/sentences'
+import { configurationAt } from '../../../core/explain/configuration-at'
 import { entries } from '../../../core/lib/persistent-map'
 import { commitRules, termAt, type RaftNode } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'

@@ -79,7 +79,7 @@ async function load(
     case 'opened':
       return (await import('./open-saved-page')).openSavedFile(link, stores, onProgress)
     case 'run': {
-      const { openLink: readLink } = await import('../../../playground/sharing/share-run')
+      const { openLink: readLink } = await import('../../../playground/sharing/read-run-link')
       // The run is read, then folded. Each takes about half of the time.
       const opened = await readLink(link, (done) => onProgress(done / 2))
       if (opened === null) throw new RequestError('This link contains no run.')

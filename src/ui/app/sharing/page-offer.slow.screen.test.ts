@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { openLink } from '../../../playground/sharing/share-run'
+import { openLink } from '../../../playground/sharing/read-run-link'
 import { navigate } from '../../../playground/store/navigate'
 import { editScenario } from '../../../playground/store/scenario-store'
 import { parseRoute, type PageName } from '../../../route'
