@@ -1,8 +1,13 @@
 /** What a verdict may assume about the recorder. `"complete": true` vouches for all of these. */
 export const recorderAssumptions = ['no-missing-lines', 'lines-in-order', 'states-at-once'] as const
 
-/** What Figure 2 takes for granted about a cluster, and what a complete trace doesn't show either. */
-const clusterAssumptions = ['fixed-voters', 'disks-survive', 'never-busy'] as const
+/** What the rules take for granted about a cluster, and what a complete trace doesn't show either. */
+const clusterAssumptions = [
+  'fixed-voters',
+  'disks-survive',
+  'never-busy',
+  'applies-as-logged',
+] as const
 
 /** What a verdict may need beyond the lines that it cites. These are also the words of `assumes` and `vouches`. */
 export const assumptions = [...recorderAssumptions, ...clusterAssumptions] as const
@@ -35,6 +40,8 @@ export function qualify(headline: string, { assumes = [], hole }: Assuming): str
   if (assumes.includes('fixed-voters')) exceptions.push('not all servers are voters')
   if (assumes.includes('disks-survive')) exceptions.push('the server has lost its disk')
   if (assumes.includes('never-busy')) exceptions.push('the server was only busy')
+  if (assumes.includes('applies-as-logged'))
+    exceptions.push('apply lines count or write entries differently from the log')
   if (assumes.includes('first-value')) exceptions.push('the first value was different')
   if (assumes.includes('no-hidden-retries')) exceptions.push('a repeated request was a retry')
   if (assumes.includes('unread-is-harmless')) exceptions.push('an unread part explains it')

@@ -86,6 +86,10 @@ export function assumptionAdvice({ assumes, node }: Finding): string[] {
     advice.push(
       `This assumes that ${server} refuses only if its log does not match. If it also refuses when it is busy, let the reply say so, and name that field under "busy" in a mapping. If not, write "busy": null there.`,
     )
+  if (assumes.includes('applies-as-logged'))
+    advice.push(
+      'This assumes that an apply line has the index and the command exactly as its entry has them. If so, add "applies-as-logged" to "vouches" in the start line. If not, write them that way, or leave the command out.',
+    )
   return advice
 }
 

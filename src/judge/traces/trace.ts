@@ -25,6 +25,8 @@ export type TraceEvent = {
       readonly entries: readonly TraceEntry[]
       /** Some implementations send the commit index in messages of any kind. */
       readonly commitIndex: number | null
+      /** True if a part of it that is not read may tell of a commit. */
+      readonly mayHideCommit: boolean
       /** True if no rule checks the index that a reply names, because it may be a hint. */
       readonly isIndexUnchecked: boolean
       /** The line of the author's code that sent it. */

@@ -4,6 +4,9 @@ import type { Knowledge } from '../rules/knowledge'
 import { manyMessages, oneObserver } from './line-order'
 import type { RuleName, Verdict } from '../verdict'
 
+/** Whether it holds for a run, the rules that it limits, and the reason. */
+type Exemption = readonly [boolean, readonly RuleName[], string]
+
 /** The rules that could not be applied to a run, or only to a part of it, each with the reason. */
 export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const { counts } = run
@@ -11,7 +14,7 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const orUnlisted = run.listedMembers.size > 0 ? '' : ', or the start line lacks "nodes"'
   const showsDisk = [...run.servers.values()].some(({ saved }) => saved !== null)
   const ofDisk: readonly RuleName[] = showsDisk ? ['unsaved'] : []
-  const cases: readonly (readonly [boolean, readonly RuleName[], string])[] = [
+  const cases: readonly Exemption[] = [
     [run.members.size === 0, absenceRules, 'no start or boot line names the members'],
     [run.membersChange, countingRules, `the members change${orUnlisted}`],
     [run.late, absenceRules, `the beginning is missing${orUnlisted}`],
@@ -52,6 +55,14 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
       ['entry-differs'],
       'to commands, since none was found; a mapping can name entryCommand',
     ],
+    ...applyExemptions(run),
+  ]
+  return cases.filter(([applies]) => applies).map(([, rules, reason]) => ({ rules, reason }))
+}
+
+function applyExemptions(run: Knowledge): readonly Exemption[] {
+  const { counts } = run
+  return [
     [
       counts.applies > 0 && counts.appliedCommands === 0,
       ['applies-differently', 'applies-wrong-entry'],
@@ -63,6 +74,11 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
       'entries count from 0, but apply lines may count from 1',
     ],
     [
+      run.appliesBeforeLog,
+      ['applies-uncommitted', 'applies-wrong-entry'],
+      'to exact indexes, since apply lines begin before the first entry and may count differently',
+    ],
+    [
       counts.appliesWithoutEntry > 0 && counts.appliedCommands > 0,
       ['applies-wrong-entry'],
       'to apply lines that lack a command, or whose committed entry the messages do not show',
@@ -70,10 +86,9 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
     [
       run.otherFormLine !== null,
       ['applies-wrong-entry'],
-      `to apply lines that write a command in another form than the log, as line ${run.otherFormLine} does`,
+      `to commands that differ from their entry's but may only be in another form than the log has, as at line ${run.otherFormLine}`,
     ],
   ]
-  return cases.filter(([applies]) => applies).map(([, rules, reason]) => ({ rules, reason }))
 }
 
 /** What no rule can see in a run, so that a pass says nothing about it. */
@@ -85,6 +100,12 @@ export function uncheckedParts(run: Knowledge): readonly string[] {
     parts.push("a leader's matchIndex and a follower's commitIndex")
   if (servers.every(({ saved }) => saved === null))
     parts.push('whether a server saves before it sends')
+  if (run.appliesOnUnreadMessage)
+    parts.push(
+      'whether a server knew of a commit when it applied the entry, since a message that is not read may have told it',
+    )
+  if (run.appliesBeforeLeader)
+    parts.push('whether the entries applied before the first leader were committed')
   return parts
 }
 

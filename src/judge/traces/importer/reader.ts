@@ -16,6 +16,7 @@ import { reportedRules, type RuleName, ruleNames } from '../rule-table'
 import { kindOfName, normalize } from './spellings'
 import { checkLimit, isReply, type JsonObject, type Message, type Sent } from '../trace'
 import type { ImportedEvent, Reading } from './imported-event'
+import { mayHideCommit } from './unread-commits'
 
 type Id = string | number
 type NoticeListener = (notice: Notice, line: number) => void
@@ -279,6 +280,7 @@ export class TraceReader {
       isRequestCertain,
       entries: reading.entries,
       commitIndex: reading.commitIndex,
+      mayHideCommit: mayHideCommit(read, sent.name, body),
       isIndexUnchecked: read.kind === 'HeartbeatReply' || mapping.fields.has('nextIndex'),
       body,
       json,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { coverageLines } from '../report'
+import { coverageLines, verdictLines } from '../report'
 import { replicated, TraceBuilder } from '../testing/trace-builder'
 import type { Verdict } from '../verdict'
 
@@ -16,8 +16,7 @@ function applying(logged: readonly unknown[], applied: readonly unknown[], start
 }
 
 it.each<[string, unknown[], unknown[]]>([
-  ['the same form', ['x=1'], ['y=22']],
-  ['the same keys', [{ op: 'put', value: 1 }], [{ op: 'put', value: 2 }]],
+  ['the keys of one that was applied as it is', [{ x: 1 }, { x: 2 }], [{ x: 1 }, { x: 3 }]],
   ['a form that was applied as it is', ['x=1', 'x=2'], ['x=1', 'delete x']],
   ['the next entry’s command', ['x=1', 'delete x'], ['delete x']],
 ])('a command with %s differs from the log’s', (_, logged, applied) => {
@@ -25,11 +24,29 @@ it.each<[string, unknown[], unknown[]]>([
     expect(applying(logged, applied, start).finding).toMatchObject({
       rule: 'applies-wrong-entry',
       index: applied.length,
+      assumes: ['applies-as-logged'],
     })
+})
+
+it('a finding about a command says that apply lines may be written differently', () => {
+  const text = verdictLines(applying(['get', 'noop'], ['get', 'none'])).join('\n')
+  expect(text).toMatch(/^Forbidden, unless apply lines count or write entries differently/)
+  expect(text).toContain('add "applies-as-logged" to "vouches"')
+})
+
+it('any other command is a full proof if the recorder vouches for its apply lines', () => {
+  expect(applying(['x=1'], ['y=22'], { vouches: ['applies-as-logged'] }).finding).toMatchObject({
+    rule: 'applies-wrong-entry',
+    assumes: [],
+  })
 })
 
 it.each<[string, unknown[], unknown[]]>([
   ['encoded in the log', ['noop', 'eD0x'], ['noop', 'x=1']],
+  ['encoded in the same form', ['61', '62'], ['97', '98']],
+  ['encoded in one field', [{ op: 'put', value: 'onf' }], [{ op: 'put', value: 'bas' }]],
+  ['changed by its encoding only at times', ['A', 'B', 'C'], ['a', 'B', 'c']],
+  ['a no-op under another name', ['noop', 'get'], ['empty', 'get']],
   ['wrapped in the log', [{ type: 'request', op: { type: 'write' } }], [{ type: 'write' }]],
   [
     'applied without a part',
@@ -63,6 +80,49 @@ it('a state machine may count from 1 although the log counts from 0', () => {
   t.apply('a', 1)
   expect(t.verdict().result).toBe('nothing forbidden')
   expect(coverageLines(t.verdict()).join()).toContain('apply lines may count from 1')
+})
+
+it('a state machine may count from 0 although the log counts from 1', () => {
+  const t = new TraceBuilder()
+  const entries = ['x', 'y'].map((command) => ({ term: 1, command }))
+  t.elect('a', 'b', 1)
+  t.accept(t.append('a', 'b', 1, [0, 0], entries))
+  for (const [index, { command }] of entries.entries()) t.apply('a', index, command)
+  expect(t.verdict().result).toBe('nothing forbidden')
+  expect(coverageLines(t.verdict()).join()).toContain('apply lines begin before the first entry')
+  for (const index of [2, 3]) t.apply('a', index)
+  expect(t.verdict().finding?.rule).toBe('applies-uncommitted')
+})
+
+it.each([
+  { type: 'TimeoutNow', term: 1 },
+  { type: 'ForwardReply', ok: true, requestId: 7 },
+  { type: 'Heartbeat', term: 1, leaderId: 'a' },
+])('%j tells a follower of no commit', (body) => {
+  const t = replicated()
+  t.send('a', 'b', body)
+  t.apply('b', 1)
+  expect(t.verdict().finding?.rule).toBe('applies-uncommitted')
+})
+
+it.each([
+  { type: 'ReadIndexReply', index: 2 },
+  { type: 'Heartbeat', term: 1, decided: 2 },
+  { type: 'Gossip', payload: 'Ag==' },
+])('a pass says so if only %j can have told a follower of a commit', (body) => {
+  const t = replicated()
+  t.send('a', 'b', body)
+  t.apply('a', 1)
+  expect(t.verdict().notChecked.join()).not.toContain('knew of a commit')
+  t.apply('b', 1)
+  expect(t.verdict().notChecked.join()).toContain('knew of a commit')
+})
+
+it('a pass says so if an entry is applied before the first leader', () => {
+  const t = new TraceBuilder()
+  t.apply('b', 1)
+  t.elect('a', 'b', 1)
+  expect(t.verdict().notChecked.join()).toContain('applied before the first leader')
 })
 
 it('a follower may learn of a commit from a message that is not read', () => {

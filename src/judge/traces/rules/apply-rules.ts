@@ -34,7 +34,7 @@ export function checkApply(run: Knowledge, event: ApplyEvent): void {
       `${label(node)} is not among the members, so its apply lines are not compared with the log or the commits. Give each server one name.`,
     )
   checkCommitted(run, event)
-  checkEntry(run, event)
+  if (!run.appliesBeforeLog) checkEntry(run, event)
 }
 
 /** The server applies another index than the one after its last. */
@@ -115,12 +115,19 @@ function checkCommitted(run: Knowledge, { node, index, line }: ApplyEvent): void
   const server = run.server(node)
   // A single server commits without a message.
   if (majority === null || majority === 1) return
-  const informants = server.mayKnowMoreCommits ? [...run.servers.values()] : [server]
-  if (informants.some((each) => index <= run.commitBound(each))) return
+  const knowsOfCommit = (each: ServerFacts): boolean => index <= run.commitBound(each)
+  if (knowsOfCommit(server)) return
+  if (server.mayKnowMoreCommits && [...run.servers.values()].some(knowsOfCommit)) {
+    run.appliesOnUnreadMessage = true
+    return
+  }
   const term = server.highestSent?.term ?? 0
   const mayLead = server.candidacies.has(term) || run.leaderOf(term) === node
   // Before the first election, the entry may be from bootstrapping or from an earlier run's disk.
-  if (!mayLead && run.leaders.size === 0) return
+  if (!mayLead && run.leaders.size === 0) {
+    run.appliesBeforeLeader = true
+    return
+  }
   const known = run.commitBound(server)
   const knowledge = known > run.placeholder ? `commits only up to index ${known}` : 'no commit'
   const acks = [...(server.acks.get(term) ?? [])]
@@ -159,6 +166,7 @@ function checkEntry(run: Knowledge, event: ApplyEvent): void {
       `${label(node)} applies ${applied} at index ${index}, where the log has ${logged}`,
       [{ line: entry.commandLine ?? entry.line, text }, ...proof],
       index,
+      ['applies-as-logged'],
     )
   } else if (run.members.has(node) && !run.couldHave(server, entry))
     run.report.accuse(

@@ -40,8 +40,9 @@ const formLimits = { forms: 100, characters: 200, neighbours: 8 } as const
  * Compares an applied command with its entry's. Returns both in words if they differ.
  *
  * A log may hold a command encoded, or wrapped in a client's request, while an `apply` line has it plain. So a difference
- * counts only if the two seem to be written the same way: they have one form, or entries of this form have been applied
- * as they are, or the applied command is that of an entry nearby. Otherwise the verdict says that they were not compared.
+ * counts only with evidence that the two are written the same way: the recorder vouches for it, or the first entry of this
+ * form was applied as it is, or the applied command is that of an entry nearby. That both have one form is no evidence,
+ * since an encoding may keep it. Without evidence, the verdict says that they were not compared.
  */
 export function compareWithEntry(
   run: Knowledge,
@@ -49,14 +50,15 @@ export function compareWithEntry(
   { command: logged, index, term }: KnownEntry,
 ): readonly string[] | null {
   if (applied === null || logged === null) return null
-  const { sharedForms } = run
+  const { isFormKept } = run
   const form = formOf(logged)
-  if (applied === logged) {
-    if (sharedForms.size < formLimits.forms) sharedForms.add(form)
-    return null
-  }
+  if (!isFormKept.has(form) && isFormKept.size < formLimits.forms)
+    isFormKept.set(form, applied === logged)
+  if (applied === logged) return null
   const isWrittenAlike =
-    form === formOf(applied) || sharedForms.has(form) || isNearby(run, applied, { index, term })
+    run.vouches.includes('applies-as-logged') ||
+    isFormKept.get(form) === true ||
+    isNearby(run, applied, { index, term })
   if (isWrittenAlike && contradicts(parseJson(applied), parseJson(logged)))
     return contrast(applied, logged)
   run.otherFormLine ??= line

@@ -47,8 +47,7 @@ export function deliver(run: Knowledge, transit: Transit | null, line: number): 
   server.highestDelivered = Math.max(server.highestDelivered, termOf(message) ?? 0)
   if (transit.commitIndex !== null)
     server.commitBound = Math.max(server.commitBound, transit.commitIndex - run.commitOffset)
-  else if (message.kind === 'other' || message.kind === 'Heartbeat')
-    server.mayKnowMoreCommits = true
+  else if (transit.mayHideCommit) server.mayKnowMoreCommits = true
   // An unknown message with a commit index may bring the committed state along.
   if (message.kind === 'other')
     server.mayHaveUpTo = Math.max(server.mayHaveUpTo, transit.commitIndex ?? -1)

@@ -72,6 +72,7 @@ export interface Transit {
   /** For a reply: the request that it answers, if that is certain. */
   request: Transit | null
   readonly commitIndex: number | null
+  readonly mayHideCommit: boolean
   spans: readonly Span[] | null
   /** For a reply that says yes: each term in which it may count, with the index up to which it may acknowledge. */
   credits: readonly Position[] | null
@@ -228,8 +229,12 @@ export class Knowledge {
   shortfall: { node: string; term: number; count: number; line: number } | null = null
   /** The first `apply` line whose command can't be compared with its entry's, because they are written differently. */
   otherFormLine: number | null = null
-  /** The forms of the commands that an `apply` line and its entry have written alike. */
-  readonly sharedForms = new Set<string>()
+  /** By the form of an entry's command: whether the first such entry was applied exactly as it is logged. */
+  readonly isFormKept = new Map<string, boolean>()
+  /** An `apply` line is right only if an unread message has told its server of the commit. */
+  appliesOnUnreadMessage = false
+  /** An `apply` line is right only if its entry was committed before the run. */
+  appliesBeforeLeader = false
   /** The servers seem to begin anew, so the start line of another run may be missing. */
   mayHaveBegunAgain = false
   /** An entry's own index has shown that its message may be recorded without some entries. */
@@ -310,7 +315,16 @@ export class Knowledge {
 
   /** False if the log counts from 0 and no `apply` line does, since a state machine may then count from 1. */
   get mayCompareApplies(): boolean {
-    return (this.origin ?? 0) >= 0 || this.applied.has(0)
+    return (
+      (this.origin ?? 0) >= 0 || this.applied.has(0) || this.vouches.includes('applies-as-logged')
+    )
+  }
+
+  /** True if an `apply` line names an index before the first entry, so the state machine may count from lower than the log. */
+  get appliesBeforeLog(): boolean {
+    const origin = this.origin ?? 0
+    if (origin < 0 || this.vouches.includes('applies-as-logged')) return false
+    return this.applied.has(0) || this.applied.has(origin)
   }
 
   server(name: string): ServerFacts {

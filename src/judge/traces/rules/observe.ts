@@ -77,6 +77,7 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     pairingNeeds: event.isRequestCertain ? [] : wholeAndInOrder,
     request: null,
     commitIndex,
+    mayHideCommit: event.mayHideCommit,
     spans: spansOf(message, entries),
     credits: null,
     deliveredLine: null,

@@ -207,7 +207,10 @@ const violations: readonly [RuleName, string, (t: TraceBuilder) => number[], obj
   [
     'applies-wrong-entry',
     'another command than the log has',
-    (t) => [entries, t.apply('a', 1, 'y')],
+    (t) => {
+      t.apply('a', 1)
+      return [entries, t.apply('a', 2, 'y')]
+    },
   ],
   [
     'applies-wrong-entry',
