@@ -122,6 +122,12 @@ describe('lessons that were joined', () => {
     expect(misfitIn(text)).toBeNull()
   })
 
+  it('still play if both recordings are last, with a misfit where the events start again', async () => {
+    const text = head + firstSteps + secondSteps + firstRecording + secondRecording
+    expect(await stepsOf(text)).toHaveLength(ofFirst.length + ofSecond.length)
+    expect(misfitIn(text)).toMatchObject({ line: 23, sentence: expect.stringMatching(/unclear/u) })
+  })
+
   it('have a misfit if both recordings are last, and the events still rise', () => {
     const steps = 'event 11\nsay "One."\nevent 17\nsay "Two."\n'
     expect(misfitIn(head + steps + firstRecording + secondRecording)).toMatchObject({ line: 12 })
@@ -145,11 +151,6 @@ describe('lessons that were joined', () => {
       36,
     ],
     ['the last one has lost its recording', joined + firstSteps, 37],
-    [
-      'both recordings are last',
-      head + firstSteps + secondSteps + firstRecording + secondRecording,
-      23,
-    ],
   ])('are refused where the events start again, if %s', async (_, text, line) => {
     expect(await stepsOf(text)).toEqual([
       expect.stringMatching(`^Line ${line}: The event numbers start again`),
@@ -188,6 +189,13 @@ describe('a single lesson', () => {
     ['above', head + firstRecording + secondRecording + firstSteps + firstSteps],
   ])('may go back to an earlier event, with a leftover recording %s', async (_, text) => {
     expect(await stepsOf(text)).toEqual([...ofFirst, ...ofFirst])
+  })
+
+  it('still plays with a leftover recording if it looks back between two of its steps', async () => {
+    const steps = `${head + firstSteps}event 17\nsay "Look back."\n`
+    const text = steps + firstRecording + secondRecording
+    expect(await stepsOf(text)).toEqual(await stepsOf(steps + firstRecording))
+    expect(misfitIn(text)).toMatchObject({ line: steps.split('\n').length - 2 })
   })
 
   it.each([

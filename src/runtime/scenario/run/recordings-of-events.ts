@@ -39,9 +39,13 @@ export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings 
     const used = new Set(events.map(({ recording }) => recording.data))
     const unused = recordings.find(({ data }) => !used.has(data))
     // Events that go back may be the steps of another lesson, whose recording is lost or in the wrong place.
-    const isUnclear = used.size > 1 || (unused !== undefined && events.some(goesBackToUnshown))
-    const back = isUnclear ? events.find(goesBack) : undefined
-    if (back !== undefined) error ??= { line: back.line, column: 1, sentence: unclear }
+    const back = events.find(goesBack)
+    if (back !== undefined) {
+      const doubt = { line: back.line, column: 1, sentence: unclear }
+      if (used.size > 1) error ??= doubt
+      // The steps may also look back beside a leftover recording, and links to such lessons must still open.
+      else if (unused !== undefined && events.some(goesBackToUnshown)) misfit ??= doubt
+    }
     if (unused !== undefined && used.size > 0)
       misfit ??= { line: unused.first, column: 1, sentence: notUsed }
     const restart = restartIn(events)
