@@ -55,6 +55,17 @@ describe('a demo', () => {
     expect(words.join()).toContain('won with 4 of 5 votes')
   })
 
+  it.each(['election', 'split-vote'])(
+    '%s says why four vote and the win counts three',
+    async (name) => {
+      await openAt(name, 7)
+      const words = textsOf('[data-words]')
+      expect(words.filter((text) => /^voted for\sS1/u.test(text))).toHaveLength(3)
+      expect(words.join()).toContain('won with 3 of')
+      expect(textsOf('[data-sentence]').join()).toMatch(/all four .* counted three/iu)
+    },
+  )
+
   it('opens on its question, with a bar, What if… and two keys, and ends on its answer', async () => {
     const app = await openAt('write', 0)
     expect(stepRow()).toBe('1 of 6 | What if… | (Back) | Next')
