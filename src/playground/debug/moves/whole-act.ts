@@ -6,6 +6,7 @@ import { linksWords } from '../../story/links-words'
 import { isSameAct, type Episode, type EpisodeOf } from '../../story/plot/episodes'
 import { between } from '../../story/timeline/event-list'
 import { plotAt, type PlotVersions } from '../../story/timeline/plot-versions'
+import { linkActs } from './link-acts'
 
 /** All that one click of the user has done. A replay leaves out all of its events, or none. */
 export interface WholeAct {
@@ -18,10 +19,8 @@ export interface WholeAct {
 type Joined = EpisodeOf<'links' | 'crash' | 'restart'>
 
 /**
- * The act that an event belongs to.
- *
- * A recording has no clicks: "Cut both ways" is one record for each direction. So changes of links are one act if the
- * story tells them as one step. Servers crash and restart one by one, except by "Crash all" and "Restart all".
+ * The act that an event belongs to. It is at most one step of the story, which also joins separate clicks. Servers crash
+ * and restart one by one, except by "Crash all" and "Restart all".
  */
 export async function wholeActAt(
   plot: PlotVersions,
@@ -31,13 +30,21 @@ export async function wholeActAt(
   const alone = { events: [event], title: null }
   const episode = grownEpisode(plot, event)
   if (episode === undefined || episode.from === episode.event) return alone
-  if (episode.type !== 'links' && !isOfAllServers(episode, await worldAt(episode.event)))
-    return alone
-  const events = between(plot, episode.from, episode.event)
+  const world = await worldAt(episode.event)
+  const facts = between(plot, episode.from, episode.event)
     .flatMap((version) => version.plot.facts)
     .filter((fact) => fact.type === episode.type && isIntervention(fact))
-    .map((fact) => fact.event)
-  return { events, title: `${titleOf(episode)}.` }
+  if (episode.type !== 'links') {
+    if (!isOfAllServers(episode, world)) return alone
+    const words = episode.type === 'crash' ? faultWords.crash(episode) : faultWords.restart(episode)
+    return { events: facts.map((fact) => fact.event), title: `${words.title}.` }
+  }
+  const changes = facts.filter((fact) => fact.type === 'links')
+  const act = linkActs(changes, world).find((each) => each.some((fact) => fact.event === event))
+  const [first, last] = [act?.[0], act?.at(-1)]
+  if (act === undefined || first === undefined || last === undefined || first === last) return alone
+  const { title } = linksWords({ ...episode, ...last, before: first.before })
+  return { events: act.map((fact) => fact.event), title: `${title}.` }
 }
 
 /** Such a timeout stands in for a timer, which a fault may have let run out. */
@@ -65,9 +72,4 @@ function isJoined(episode: Episode): episode is Joined {
 function isOfAllServers({ type }: Joined, after: World): boolean {
   const areRunning = Object.values(after.servers).map(({ server }) => server !== null)
   return areRunning.every((isRunning) => isRunning === (type === 'restart'))
-}
-
-function titleOf(episode: Joined): string {
-  if (episode.type === 'links') return linksWords(episode).title
-  return (episode.type === 'crash' ? faultWords.crash(episode) : faultWords.restart(episode)).title
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { peerName } from '../../../core/explain/words'
+import { grouped, peerName } from '../../../core/explain/words'
 import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
@@ -29,7 +29,7 @@ import { lastFact } from '../../story/timeline/plot-versions'
 import { extendTimeline, newTimeline } from '../../story/timeline/timeline'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { chainOf, type Link } from './chain'
+import { chainOf, searchedEvents, type Link } from './chain'
 import { effectOf } from './effect'
 import { markMistake } from './mark-mistake'
 
@@ -43,12 +43,17 @@ async function ran(text: string): Promise<Debugger> {
 
 /** A broken invariant of the shown branch, if possible this one, or else its first wrong answer. */
 async function symptomIn(cluster: Debugger, wanted = '') {
-  const { id, earliest, length, violations } = shownBranch(cluster.state())
+  const { violations } = shownBranch(cluster.state())
+  const violation = violations.find(({ invariant }) => invariant === wanted) ?? violations[0]
+  return violation ?? wrongAnswerIn(cluster)
+}
+
+async function wrongAnswerIn(cluster: Debugger) {
+  const { id, earliest, length } = shownBranch(cluster.state())
   const steps = await cluster.events(earliest + 1, length, id)
   const first = clientHistoryFrom(await cluster.worldAt(earliest, id))
   const { initial, requests } = requestsOf(steps.reduce(foldClients, first))
-  const violation = violations.find(({ invariant }) => invariant === wanted) ?? violations[0]
-  return violation ?? findWrongAnswers(flatHistory({ initial, operations: requests })).wrong[0]
+  return findWrongAnswers(flatHistory({ initial, operations: requests })).wrong[0]
 }
 
 async function chainOfSymptom(cluster: Debugger, wanted = '') {
@@ -146,6 +151,7 @@ it.each(rules)('a replay with %s on is safe, and says what happens instead', asy
 })
 
 const elected = 'cluster S1 S2 S3\nready\ntimeout S1\n'
+const noMistake = 'Replays have found no single rule or disk that explains this.'
 
 it('a rule that is off is no mistake if the symptom does not depend on it', async () => {
   const erased = `${elected}deliver RV S1>S2\ndeliver RVR\nget A x @S1 mode=readindex\ndrop *\ncrash S2 erase\nrestart S2`
@@ -164,8 +170,20 @@ it('a chain says what was tried, if the mistake lies before the stored events', 
   const [symptom = expect.unreachable()] = branch.violations
   const later = { ...branch, earliest: symptom.event - 1 }
   expect(await chainOf(cluster, later, symptom.event, symptom)).toMatchObject([
-    { proof: expect.stringMatching(/^No replay with one rule switched on, or one disk/u) },
+    { proof: `${noMistake} Events before ${symptom.event} were not tried.` },
   ])
+})
+
+it('a chain says what was tried, if the mistake lies too far back in a long run', async () => {
+  const written = 'cluster S1 S2 S3; seed 1; opt noop=true; timeout S1; settle; part S1,S2|S3'
+  const lost = 'put A x=1 @S1; settle; crash S2 erase; restart S2; part S1|S2,S3; timeout S3'
+  const read = `${'run 10s; '.repeat(18)}get B x @S3 mode=readindex; settle`
+  const cluster = await ran(`${written}; ${lost}; ${read}`.replaceAll('; ', '\n'))
+  const wrong = (await wrongAnswerIn(cluster)) ?? expect.unreachable()
+  const [link] = await chainOf(cluster, shownBranch(cluster.state()), wrong.event, wrong)
+  expect(link?.proof).toBe(
+    `${noMistake} Events before ${grouped(wrong.event - searchedEvents + 1)} were not tried.`,
+  )
 })
 
 it('a lying disk leads to a win through its server’s vote', async () => {

@@ -49,7 +49,7 @@ export async function chainOf(
     const trial = { cluster, branch: { id, timeline }, start: Math.max(start, after) + 1, onSlice }
     const toMistake = evidence && mistake && (await pathToMistake(trial, evidence.steps, mistake))
     path = toMistake ?? (await provedPath(trial, path, mistake !== null))
-    if (symptom !== null && mistake === null) path = pathWithoutMistake(path)
+    if (symptom !== null && mistake === null) path = pathWithoutMistake(path, start + 1)
   } catch {
     // If the caller has ended the search, this throws again.
     onSlice?.()

@@ -13,7 +13,7 @@ import {
   isWin,
   provedCause,
 } from './proof'
-import { causeProof, decisionProof, notes } from './proof-words'
+import { causeProof, decisionProof, notes, notFound } from './proof-words'
 import type { Trial } from './suspects'
 
 /** An event on the way back from an effect, with its main fact. A lost message and a proved cause have none. */
@@ -44,10 +44,11 @@ export function unprovedPath(path: readonly PathStep[]): readonly PathStep[] {
   return withNote(path, notes.failed)
 }
 
-/** The path of a broken invariant or a wrong answer for which the search has found no mistake. Its first link says so. */
-export function pathWithoutMistake(path: readonly PathStep[]): readonly PathStep[] {
+/** The path of a symptom for which the search from `start` on has found no mistake. Its first link says so. */
+export function pathWithoutMistake(path: readonly PathStep[], start: number): readonly PathStep[] {
+  const note = notFound('noMistake', start)
   return path.map((step, i) =>
-    i === 0 ? { ...step, proof: [step.proof ?? [], notes.noMistake].flat().join(' ') } : step,
+    i === 0 ? { ...step, proof: [step.proof ?? [], note].flat().join(' ') } : step,
   )
 }
 
@@ -74,7 +75,10 @@ async function withStart(
     return [...effects, ...causes.toSorted((a, b) => b.event - a.event)]
   }
   if (hasMistake || crash.length > 0) return [...effects, ...crash]
-  if (!isTimeoutByHand(first)) return cause ? withNote(effects, notes[cause]) : effects
+  if (!isTimeoutByHand(first)) {
+    if (cause === undefined) return effects
+    return withNote(effects, cause === 'tooLong' ? notes.tooLong : notFound(cause, trial.start))
+  }
   if (effects.length === 1) return effects
   const isNeedless = await happensAnyway(trial, first)
   return withNote(effects, isNeedless ? notes.needlessTimeout : notes.neededTimeout)

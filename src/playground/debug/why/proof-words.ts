@@ -11,9 +11,14 @@ export const notes = {
   failed: 'A replay has failed, so this is not proved.',
   unexplained: `Replays have found no cause. They try the ${maxFaults} latest faults, except those that ended long before.`,
   unprovedCrash: 'No replay has proved this, so the election may have another cause too.',
-  noMistake: 'No replay with one rule switched on, or one disk left whole, prevents this.',
+  noMistake: 'Replays have found no single rule or disk that explains this.',
   neededTimeout: 'This timer was fired by hand. Without that, a replay has no such election.',
   needlessTimeout: 'This timer was fired by hand. Without that, a timer runs out all the same.',
+}
+
+/** The note of a search that has found nothing, and has tried no event before `start`. */
+export function notFound(note: 'unexplained' | 'noMistake', start: number): string {
+  return start > 1 ? `${notes[note]} Events before ${grouped(start)} were not tried.` : notes[note]
 }
 
 /** What the replay without the cause of an effect has shown. */

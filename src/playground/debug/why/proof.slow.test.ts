@@ -235,6 +235,19 @@ describe('a chain names', () => {
     ])
   })
 
+  it('no cause, and which events were not tried, if the fault is older than the stored ones', async () => {
+    const { cluster, branch } = await ran(`${three}; part S1|S2,S3; run 0.6s`)
+    const story = storyOf(branch.timeline)
+    const earliest = eventOf(story, /partition/u)
+    const links = await chainOf(cluster, { ...branch, earliest }, eventOf(story, /wins/u), null)
+    expect(links.at(-1)?.proof).toMatch(
+      new RegExp(
+        `^Replays have found no cause.* Events before ${earliest + 1} were not tried`,
+        'u',
+      ),
+    )
+  })
+
   it('a leader’s crash as unproved, beside the loss that has let a timer run down before', async () => {
     const { first, steps } = await playActs(mixedActs(5), 5, { ...paperOptions, sticky: false })
     const { story, source, why } = told(first, steps)
@@ -646,6 +659,41 @@ describe('one act is one cause, and one replay leaves out all of it', () => {
     const titles = storyOf(shownBranch(cluster.state()).timeline).map((step) => step.title)
     expect(titles.filter((each) => title.test(each))).toEqual([])
     expect(cluster.state().report).toMatchObject({ without: sentence })
+  })
+
+  it.each([
+    ['cut S4 <-> S5; cut S1 <-> S2', 'The link S1–S2 is cut.', 'S4>S5 S5>S4'],
+    ['cut S1 <-> S3; cut S1 <-> S2', 'The link S1–S2 is cut.', 'S1>S3 S3>S1'],
+    ['cut S4 <-> S5; cut S1 <-> *', 'The links S1–S2, S1–S3, S1–S4, S1–S5 are cut.', 'S4>S5 S5>S4'],
+    ['cut S4 <-> S5; cut S1,S2 <-> S3; heal; cut S1,S2 <-> S3,S4,S5', /^A partition/u, ''],
+    [
+      'cut S1 <-> S3; cut S2 <-> S3; heal S1 <-> S3; heal S2 <-> S3',
+      'The network heals.',
+      'S2>S3 S3>S2',
+    ],
+    [
+      'cut S4 <-> S5; cut S1 <-> *; heal S4 <-> S5; heal S1 <-> *',
+      'The network heals.',
+      'S1>S2 S1>S3 S1>S4 S1>S5 S2>S1 S3>S1 S4>S1 S5>S1',
+    ],
+  ])('and not the act before it: %s', async (acts, without, cuts) => {
+    const { cluster, branch } = await ran(`${five}; ${acts}; run 0.1s`)
+    const last = lastFact(branch.timeline.plot, Infinity, ({ type }) => type === 'links')
+    await cluster.replayWithout(last?.event ?? NaN)
+    const { length, id } = shownBranch(cluster.state())
+    expect((await cluster.worldAt(length, id)).links.cuts.toSorted().join(' ')).toBe(cuts)
+    expect(cluster.state().report?.without).toMatch(without)
+  })
+
+  it('so a chain names only the one of two cuts that has the effect', async () => {
+    const { cluster, branch } = await ran(`${five}; cut S4 <-> S5; cut S1 <-> S2; run 0.4s`)
+    const timeout = lastFact(
+      branch.timeline.plot,
+      Infinity,
+      (fact) => fact.type === 'vote' && fact.news.type === 'candidacy' && fact.news.term === 2,
+    )
+    const links = await chainOf(cluster, branch, timeout?.event ?? NaN, null)
+    expect(links.at(-1)?.sentence).toBe('The link S1–S2 is cut.')
   })
 
   it.each([
