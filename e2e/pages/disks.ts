@@ -47,14 +47,15 @@ export class Disks {
               const request = indexedDB.open(database)
               request.onerror = () => reject(request.error ?? new Error('It does not open.'))
               request.onsuccess = () => {
-                const transaction = request.result.transaction(['branches', 'names'])
+                const transaction = request.result.transaction(['branches', 'recordings'])
                 const ids = transaction.objectStore('branches').getAllKeys()
-                const names: IDBRequest<{ readonly id: string; readonly name: string }[]> =
-                  transaction.objectStore('names').getAll()
+                const names: IDBRequest<string[]> = transaction
+                  .objectStore('recordings')
+                  .getAll(IDBKeyRange.bound('name of ', 'name of ~'))
                 transaction.oncomplete = () => {
                   request.result.close()
-                  const stored = names.result.filter(({ id }) => ids.result.includes(id))
-                  resolve(stored.map(({ name }) => name))
+                  const all: { id: string; name: string }[] = JSON.parse(`[${names.result.join()}]`)
+                  resolve(all.filter(({ id }) => ids.result.includes(id)).map(({ name }) => name))
                 }
               }
             }),

@@ -34,6 +34,8 @@ export interface LeftRun extends BranchRecord {
   readonly shownAt?: number | undefined
   /** Whether that event counted as the present: see `pausedAt`. */
   readonly isAtPause?: boolean | undefined
+  /** Whether the beginning of its story had to be left out. */
+  readonly isCut?: boolean | undefined
   /** Whether it is the own cluster's branch. */
   readonly isOwn?: boolean | undefined
   /** Whether the user has acted in it, so that it was about to become the own one. */
@@ -288,7 +290,8 @@ function leftRuns(
       const run = keptRun(version.recorded, { id, name: null })
       const text = encodeRunFile({ ...run, breakpoints })
       const past = version.shown === undefined ? elsewhere : { shown: version.shown }
-      if (text.length <= maxLength) return [{ ...about, ...past, length: run.moment, text }]
+      const isCut = run.header.image?.count !== branch.header.image?.count
+      if (text.length <= maxLength) return [{ ...about, ...past, isCut, length: run.moment, text }]
     }
     return []
   })

@@ -7,6 +7,7 @@ import { blank, draftsNow, scenarioStore, type Draft, type ScenarioText } from '
 
 /** The most characters that a cluster's earlier drafts take in the storage, so that other work has room. */
 const mostCharacters = 1_000_000
+const tooManyDrafts = 'Earlier drafts are stored in up to a million characters.'
 
 type StoredScenarios = Stored<Parameters<typeof storageKeys.scenarioDrafts.merge>[0]>
 
@@ -66,10 +67,11 @@ function openSaver(stored: StoredScenarios, site: string, cluster: string): () =
     else if (!stored.names().includes(cluster)) savedTexts = new Set()
   }
 
-  function saveDraft(id: string, { name, text }: Draft, what: string): void {
+  function saveDraft(id: string, { name, text }: Draft, what: string, why?: string): void {
     void saveWork({
       id,
       what,
+      why,
       write() {
         write()
         if (!savedTexts.has(text)) throw new Error('The storage has no room for the draft.')
@@ -88,9 +90,11 @@ function openSaver(stored: StoredScenarios, site: string, cluster: string): () =
     const before = unsavedDrafts
     unsavedDrafts = state.drafts.filter(({ text }) => !savedTexts.has(text))
     for (const draft of before) if (!unsavedDrafts.includes(draft)) withdrawWork(idOf(draft))
-    for (const draft of unsavedDrafts)
-      if (!before.includes(draft))
-        saveDraft(idOf(draft), draft, `an earlier draft of “${draft.name}”`)
+    const fitting = newestThatFit(state.drafts)
+    for (const draft of unsavedDrafts.filter((each) => !before.includes(each))) {
+      const why = fitting.includes(draft) ? undefined : tooManyDrafts
+      saveDraft(idOf(draft), draft, `an earlier draft of “${draft.name}”`, why)
+    }
   }
 }
 

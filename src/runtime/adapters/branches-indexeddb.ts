@@ -52,11 +52,12 @@ export interface LastRunsStore {
 /** Each kind of run has a database of its own, so that no kind displaces another. */
 export type Shelf = 'branches' | 'what-ifs' | 'files'
 
+// Beside the recordings, because a new store would need an upgrade, which ends the writes of a tab of an earlier release.
 const lastRunsKey = 'last runs'
+const nameKey = (id: string): string => `name of ${id}`
 
 interface Schema extends DBSchema {
   branches: { key: string; value: BranchRecord }
-  names: { key: string; value: BranchName }
   recordings: { key: string; value: string }
 }
 
@@ -65,38 +66,33 @@ export async function openIndexedDbBranches(
   cluster: string,
   shelf: Shelf = 'branches',
 ): Promise<BranchStore & LastRunsStore> {
-  const database = await openDB<Schema>(databaseName(cluster, shelf), 2, {
-    upgrade(created, from, _to, transaction) {
+  const database = await openDB<Schema>(databaseName(cluster, shelf), 1, {
+    upgrade(created, _from, _to, transaction) {
       abortIfCached(transaction)
-      if (from < 1) {
-        created.createObjectStore('branches', { keyPath: 'id' })
-        created.createObjectStore('recordings')
-      }
-      created.createObjectStore('names', { keyPath: 'id' })
+      created.createObjectStore('branches', { keyPath: 'id' })
+      created.createObjectStore('recordings')
     },
     // Another page wants to delete the database.
     blocking: () => database.close(),
   })
   const read = async (id: string) =>
     (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null
-  async function putAtOnce<Store extends 'names' | 'recordings'>(
-    store: Store,
-    value: Schema[Store]['value'],
-    key?: string,
-  ): Promise<void> {
-    const transaction = database.transaction(store, 'readwrite')
-    const request = transaction.objectStore(store).put(value, key)
+  async function putAtOnce(key: string, json: string): Promise<void> {
+    const transaction = database.transaction('recordings', 'readwrite')
+    const request = transaction.store.put(json, key)
     // Otherwise the browser commits only once the page has seen the result. `abortIfCached` can't abort it after this.
     transaction.commit()
     await Promise.all([request, transaction.done])
   }
   return {
     async list() {
-      const transaction = abortIfCached(database.transaction(['branches', 'names']))
+      const transaction = abortIfCached(database.transaction(['branches', 'recordings']))
       const records = await transaction.objectStore('branches').getAll()
-      const names = transaction.objectStore('names')
+      const names = transaction.objectStore('recordings')
       const all = await Promise.all(
-        records.map(async (record) => withName(record, await names.get(record.id))),
+        records.map(async (record) =>
+          withName(record, nameIn(await names.get(nameKey(record.id)))),
+        ),
       )
       return all.toSorted((a, b) => b.at - a.at)
     },
@@ -115,21 +111,28 @@ export async function openIndexedDbBranches(
     },
     read,
     async delete(id) {
-      const stores = ['branches', 'recordings', 'names'] as const
-      const transaction = abortIfCached(database.transaction(stores, 'readwrite'))
-      const deleted = stores.map((store) => transaction.objectStore(store).delete(id))
-      await Promise.all([...deleted, transaction.done])
+      const transaction = abortIfCached(
+        database.transaction(['branches', 'recordings'], 'readwrite'),
+      )
+      await Promise.all([
+        transaction.objectStore('branches').delete(id),
+        ...[id, nameKey(id)].map((key) => transaction.objectStore('recordings').delete(key)),
+        transaction.done,
+      ])
     },
-    putName: (name) => putAtOnce('names', name),
-    readName: async (id) =>
-      (await abortIfCached(database.transaction('names')).store.get(id)) ?? null,
-    putLastRuns: (json) => putAtOnce('recordings', json, lastRunsKey),
+    putName: (name) => putAtOnce(nameKey(name.id), JSON.stringify(name)),
+    readName: async (id) => nameIn(await read(nameKey(id))),
+    putLastRuns: (json) => putAtOnce(lastRunsKey, json),
     readLastRuns: () => read(lastRunsKey),
     close: () => database.close(),
   }
 }
 
+function nameIn(json: string | null | undefined): BranchName | null {
+  return JSON.parse(json ?? 'null')
+}
+
 /** A record has no name at all only if a full disk has refused it. */
-export function withName(record: BranchRecord, name: BranchName | null | undefined): KeptBranch {
+export function withName(record: BranchRecord, name: BranchName | null): KeptBranch {
   return { ...record, name: record.name ?? 'unnamed', ...name }
 }

@@ -107,6 +107,7 @@ export const leftRun = v.object({
   shownAt: v.optional(v.number()),
   isAtPause: v.optional(v.boolean()),
   isOwn: v.optional(v.boolean()),
+  isCut: v.optional(v.boolean()),
   isActedIn: v.optional(v.boolean()),
   isNamed: v.optional(v.boolean()),
   isPlaying: v.optional(v.boolean()),

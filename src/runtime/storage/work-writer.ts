@@ -8,6 +8,8 @@ export interface Work {
   readonly id: string
   /** Completes "Not saved: …", as in `the branch “x”`. */
   readonly what: string
+  /** A sentence, if the work exceeds a limit of the app. Otherwise the browser's storage is taken for the cause. */
+  readonly why?: string | undefined
   /** Throws or rejects if the work is not stored. It is called again after a failure. */
   readonly write: () => void | Promise<void>
   /** The work as a file, if possible in a format that the app opens. */

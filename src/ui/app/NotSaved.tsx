@@ -8,6 +8,8 @@ import { MenuButton, MenuItem } from '../parts/menu/MenuButton'
 import { useRequest } from '../parts/use-request'
 import styles from './Notices.module.css'
 
+const storageIsFull = 'The browser’s storage is full or blocked.'
+
 /** Names the work that the browser has refused to store, and offers it as files. Once dismissed, it returns with other work. */
 export function NotSaved() {
   const works = useStore(unsavedWork)
@@ -25,7 +27,7 @@ export function NotSaved() {
     >
       <Icon name="warn" />
       <p role="alert">
-        <b>Not saved:</b> {wordsFor(works)}. The browser’s storage is full or blocked.
+        <b>Not saved:</b> {wordsFor(works)}. {works.at(-1)?.why ?? storageIsFull}
       </p>
       <Download works={works} />
       <CloseButton label="Dismiss: Not saved" onClick={() => setDismissed(ids)} />

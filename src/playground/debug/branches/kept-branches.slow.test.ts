@@ -32,14 +32,14 @@ const store: BranchStore = {
   list: async () => kept,
   async put(branch, text, deleted) {
     const others = kept.filter(({ id }) => ![branch.id, ...deleted].includes(id))
-    kept = [withName(branch, names.get(branch.id)), ...others]
+    kept = [withName(branch, names.get(branch.id) ?? null), ...others]
     files.set(branch.id, text)
   },
   read: async (id) => files.get(id) ?? null,
   delete: () => expect.fail('nothing is deleted by itself'),
   async putName(name) {
     names.set(name.id, name)
-    kept = kept.map((each) => withName(each, names.get(each.id)))
+    kept = kept.map((each) => withName(each, names.get(each.id) ?? null))
   },
   readName: async (id) => names.get(id) ?? null,
   close: () => {},

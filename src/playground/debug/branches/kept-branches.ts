@@ -1,4 +1,5 @@
-import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchRecord, BranchStore } from '../../../runtime/adapters/branches-indexeddb'
+import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { maxFileSize } from '../../../runtime/recording/run-file'
 import { sizeText } from '../../../runtime/recording/size-text'
@@ -6,6 +7,7 @@ import { saveWork } from '../../../runtime/storage/work-writer'
 import type { Branch, Debugger } from '../debugger'
 import { fileOf, textOf } from './branch-file'
 import { createNameWriter } from './name-writer'
+import { putBranch } from './put-branch'
 import { runFileOf, saveBranch, workIdOf, type OnWritten } from './save-branch'
 import { summaryOf } from './summarize-branch'
 
@@ -50,6 +52,7 @@ export function keepBranches(
   let urgent = ''
   const writeName = createNameWriter(cluster, store)
 
+  cluster.beforeNewCluster(flush)
   cluster.watch(({ live, own, branches }) => {
     for (const branch of branches) if (isKept(branch) || hasDisks(branch)) void writeName(branch)
     const before = urgent
@@ -62,13 +65,10 @@ export function keepBranches(
       timer ??= setTimeout(() => void flush(), restMs)
   })
 
-  function hasChanged({ id, length, revision }: Branch): boolean {
-    const last = written.get(id)
-    return last?.length !== length || last.revision !== revision
-  }
-
   function changed(): readonly Branch[] {
-    return cluster.state().branches.filter((branch) => isKept(branch) && hasChanged(branch))
+    return cluster
+      .state()
+      .branches.filter((branch) => isKept(branch) && differs(branch, written.get(branch.id)))
   }
 
   function flush(): Promise<void> {
@@ -94,20 +94,34 @@ export function keepBranches(
     await writeName(branch)
     // A new cluster may remove the branch meanwhile. Then what was written last stays.
     const file = await fileOf(cluster, branch).catch(() => undefined)
+    const isJustOpened = branch.origin === 'stored' && !written.has(id)
     written.set(id, branch)
     if (file === undefined) return
     if (file === null) return hasDisks(branch) ? undefined : reportTooLarge(cluster, branch)
     const record = { id, length: file.length, at, summary }
-    await saveBranch(store, { record, text: file.text, name }, onWritten)
+    const isSame = isJustOpened && (await hasLength(store, record))
+    // Then the write only marks the branch as recent, so nothing is lost if it fails.
+    if (isSame) await putBranch(store, record, file.text).then(onWritten).catch(ignoreStorageError)
+    else await saveBranch(store, { record, text: file.text, name }, onWritten)
   }
 
   return { flush, writeName, save: (id) => queue.run(() => write(id)) }
 }
 
+function differs({ length, revision }: Branch, written: Branch | undefined): boolean {
+  return written?.length !== length || written.revision !== revision
+}
+
+async function hasLength(store: BranchStore, { id, length }: BranchRecord): Promise<boolean> {
+  const stored = await store.list().catch(() => [])
+  return stored.some((each) => each.id === id && each.length === length)
+}
+
 async function reportTooLarge(cluster: Debugger, { id, name }: Branch): Promise<void> {
   await saveWork({
     id: workIdOf(id),
-    what: `the branch “${name}”, which is larger than ${sizeText(maxFileSize)}`,
+    what: `the branch “${name}”`,
+    why: `It is larger than ${sizeText(maxFileSize)}.`,
     write() {
       throw new RangeError('The branch is too large.')
     },

@@ -1,4 +1,4 @@
-import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchName, BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import type { Branch, Debugger } from '../debugger'
 import { textOf } from './branch-file'
@@ -12,19 +12,29 @@ export function createNameWriter(
   cluster: Debugger,
   store: BranchStore,
 ): (branch: Branch) => Promise<void> {
-  const written = new Map<string, Branch>()
-  const claims = new Map<string, Promise<void>>()
+  /** Each branch with the name that was asked for last, and a promise that resolves once its write has begun. */
+  const latest = new Map<string, { readonly branch: Branch; readonly begun: Promise<void> }>()
 
-  return async (branch) => {
-    const { id, name, isNamed, origin } = branch
-    const last = written.get(id)
-    written.set(id, branch)
-    if (last === undefined && origin === 'opened')
-      claims.set(id, moveAside(store, id).catch(ignoreStorageError))
-    await claims.get(id)
-    if (last?.name !== name || last.isNamed !== isNamed)
-      void saveName(store, branch, () => textOf(cluster, id))
+  async function write(branch: Branch, earlier: Promise<void> | undefined): Promise<void> {
+    const { id, origin } = branch
+    if (earlier !== undefined) await earlier
+    else if (origin === 'opened') await moveAside(store, id).catch(ignoreStorageError)
+    else if (origin === 'stored' && isSame(branch, await store.readName(id).catch(() => null)))
+      return
+    void saveName(store, branch, () => textOf(cluster, id))
   }
+
+  return (branch) => {
+    const last = latest.get(branch.id)
+    if (last !== undefined && isSame(branch, last.branch)) return last.begun
+    const begun = write(branch, last?.begun)
+    latest.set(branch.id, { branch, begun })
+    return begun
+  }
+}
+
+function isSame({ name, isNamed }: Branch, other: BranchName | null): boolean {
+  return other?.name === name && other.isNamed === isNamed
 }
 
 /** Frees an id for another run, as when the user names the same link's run on two visits. */

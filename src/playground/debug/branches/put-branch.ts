@@ -18,8 +18,9 @@ export async function putBranch(
   text: string,
 ): Promise<readonly KeptBranch[]> {
   const [stored, name] = await Promise.all([store.list(), store.readName(record.id)])
-  const needsRoom = (name ?? record).isNamed !== true && stored.every(({ id }) => id !== record.id)
-  const unnamed = needsRoom ? stored.filter((other) => !isNamed(other)) : []
+  const others =
+    (name ?? record).isNamed === true ? [] : stored.filter(({ id }) => id !== record.id)
+  const unnamed = others.filter((other) => !isNamed(other))
   const ofUser = unnamed.filter((other) => !isPrepared(other))
   const deleted = [...ofUser, ...unnamed.filter(isPrepared)].slice(maxBranches - 1)
   const ids = deleted.map(({ id }) => id)

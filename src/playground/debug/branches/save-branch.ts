@@ -11,7 +11,7 @@ import { putBranch } from './put-branch'
 export type OnWritten = (deleted: readonly KeptBranch[]) => Promise<void> | void
 
 /** A recording that is ready to be stored. The `name` is only for the user, if that fails. */
-export interface Recording {
+interface Recording {
   readonly record: BranchRecord
   readonly text: string
   readonly name: string

@@ -13,7 +13,7 @@ type Saved = Omit<BranchRecord, 'length'>
 export type SavedContent = string | Recorded
 
 const onlyDisks =
-  'The browser has kept the disks of this branch, but not its story. The servers start from these disks.'
+  'The servers start from the disks that the browser has kept of this branch. It has not stored the story up to that point.'
 
 /**
  * Adds a stored run to the branches, and shows its end. Resolves with the branch's id. Only a page's last run knows the

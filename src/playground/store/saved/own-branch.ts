@@ -1,5 +1,5 @@
-import type { BranchName } from '../../../runtime/adapters/branches-indexeddb'
-import { isGiven, maxNameLength, readName } from '../../../runtime/recording/shared-run'
+import type { BranchName, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { isGiven, readName } from '../../../runtime/recording/shared-run'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { saveWork } from '../../../runtime/storage/work-writer'
@@ -7,9 +7,10 @@ import { textOf } from '../../debug/branches/branch-file'
 import { mainName } from '../../debug/branches/branch-names'
 import { isNamed } from '../../debug/branches/earlier-releases'
 import { putBranch } from '../../debug/branches/put-branch'
-import { runFileOf, type OnWritten, type Recording } from '../../debug/branches/save-branch'
+import { runFileOf, type OnWritten } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import type { LeftRun } from '../../sharing/before-reload'
+import { earlierStory } from './earlier-story'
 import type { SandboxStore } from './sandbox-store'
 
 /** What earlier pages have stored of the branch that has the disks. */
@@ -32,13 +33,23 @@ export async function readOwn(
   const stored = (await store?.list()) ?? []
   const kept = stored.find((each) => each.id === id)
   const lastRun = left.find((each) => each.id === id)
-  const text = kept !== undefined && lastRun === undefined ? await store?.read(kept.id) : null
-  const run = lastRun ?? (kept === undefined || text == null ? undefined : { ...kept, text })
+  const run = await storyOf(store, kept, lastRun)
   const found = (id === null ? null : await store?.readName(id)) ?? kept
   const naming = found ?? earlierName(cluster, lastRun)
   if (naming === null)
     return { id, run, name: mainName({ branches: () => stored }), isNamed: false }
   return { id, run, name: naming.name, isNamed: isNamed({ ...naming, id: id ?? '' }) }
+}
+
+/** The last run is newer than the stored branch, but has less room. */
+async function storyOf(
+  store: SandboxStore | null,
+  kept: KeptBranch | undefined,
+  lastRun: LeftRun | undefined,
+): Promise<LeftRun | undefined> {
+  if (kept === undefined || (lastRun !== undefined && lastRun.isCut !== true)) return lastRun
+  const text = (await store?.read(kept.id)) ?? ''
+  return text.length > (lastRun?.text.length ?? 0) ? { ...kept, text } : lastRun
 }
 
 /** Releases up to 0.5.0 had the name in local storage, and 0.5.0 also in the last run. */
@@ -58,12 +69,16 @@ export async function noteOwn(
   onWritten: OnWritten,
 ): Promise<boolean> {
   const { own } = cluster.state()
-  const earlier = own === stored.id ? null : earlierStory(cluster, stored)
+  const { run } = stored
+  const isReplaced = run !== undefined && own !== stored.id
+  const earlier = isReplaced
+    ? earlierStory({ ...run, name: stored.name, isNamed: stored.isNamed }, cluster.freeName)
+    : null
   return saveWork({
     id: `own branch ${own}`,
     what: `the branch “${earlier?.name ?? stored.name}”`,
     async write() {
-      if (earlier !== null) await onWritten(await putBranch(store, earlier.record, earlier.text))
+      if (earlier !== null) await onWritten(await putBranch(store, earlier, run?.text ?? ''))
       const branch = cluster.state().branches.find(({ id }) => id === own)
       if (branch !== undefined)
         await store.putName({ id: own, name: branch.name, isNamed: branch.isNamed })
@@ -72,14 +87,6 @@ export async function noteOwn(
       if (stored.id !== null && stored.id !== own) await store.delete(stored.id)
       await onWritten([])
     },
-    file: async () => runFileOf(stored.name, earlier?.text ?? (await textOf(cluster, own))),
+    file: async () => runFileOf(stored.name, isReplaced ? run.text : await textOf(cluster, own)),
   })
-}
-
-function earlierStory(cluster: Debugger, { run, name: ownName }: StoredOwn): Recording | null {
-  if (run === undefined) return null
-  const { id, length, at, summary, text } = run
-  const suffix = ', earlier'
-  const name = cluster.freeName(ownName.slice(0, maxNameLength - suffix.length) + suffix)
-  return { record: { id: `${id}.${at}`, name, isNamed: false, length, at, summary }, text, name }
 }

@@ -1,3 +1,6 @@
+import { newWorld } from '../../../core/world/new-world'
+import { replayFrom, type Recorded } from '../../../core/world/replay'
+import type { World } from '../../../core/world/world'
 import {
   openIndexedDbBranches,
   withName,
@@ -8,6 +11,10 @@ import {
 import type { BranchDisks } from '../../../runtime/cluster/reload/branch-disks'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import type { FormerDisks } from '../../../runtime/cluster/reload/settings'
+import { freeName } from '../../debug/branches/branch-names'
+import { hasNewerWrite } from '../../sharing/newer-write'
+import { openRunText } from '../../sharing/share-run'
+import { earlierStory } from './earlier-story'
 import type { SavedContent } from './open-saved'
 
 /**
@@ -48,10 +55,28 @@ export async function openSandboxStore(
     },
     async readContent(id) {
       const former = formerOf(id)
-      const recorded = (await store.list()).find((each) => each.id === id)
-      if (former === undefined || (recorded?.at ?? 0) >= former.leftAt) return store.read(id)
+      const stored = await store.list()
+      const recorded = stored.find((each) => each.id === id)
+      const text = await store.read(id)
+      if (former === undefined || (recorded?.at ?? 0) >= former.leftAt) return text
       const { runFromDisks } = await import('../../../runtime/cluster/reload/former-run')
-      return runFromDisks(former)
+      const fromDisks = await runFromDisks(former)
+      if (recorded === undefined || text === null) return fromDisks
+      if (await hasAllWrites(text, fromDisks)) return text
+      const earlier = earlierStory(recorded, (name) => freeName({ branches: () => stored }, name))
+      await store.put(earlier, text, [id])
+      return fromDisks
     },
   }
+}
+
+async function hasAllWrites(text: string, fromDisks: Recorded): Promise<boolean> {
+  const opened = await openRunText(text)
+  return opened.type === 'opened' && !hasNewerWrite(lastWorldOf(fromDisks), lastWorldOf(opened.run))
+}
+
+function lastWorldOf(run: Recorded): World {
+  let last = newWorld(run.header)
+  for (const { applied } of replayFrom(last, run)) last = applied.world
+  return last
 }

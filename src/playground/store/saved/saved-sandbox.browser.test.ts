@@ -1,11 +1,13 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 
+import { lastIndex } from '../../../core/raft/index'
 import { openLiveDisks } from '../../../runtime/cluster/reload/live-disks'
 import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
 import { keptBranchesStore } from '../kept-branches-store'
 import { openSaved } from './open-saved'
+import { openSandboxStore } from './sandbox-store'
 import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
 
 let name: string
@@ -139,18 +141,67 @@ it('an act in the past has the disks after a crash, and the old future is a stor
   expect(await store.read(old.id)).toContain('old future')
 })
 
-it('an old future whose recording can’t be stored keeps its disks, and goes on from them', async () => {
-  const first = await openPage()
-  const { own } = first.cluster.state()
+function refuseRecordingsOf(id: string): void {
   const { put } = IDBObjectStore.prototype
   const refusal = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (
     this: IDBObjectStore,
     ...given
   ) {
-    if (this.name !== 'branches') return put.apply(this, given)
+    if (this.name !== 'branches' || given[0].id !== id) return put.apply(this, given)
     throw new DOMException('The disk is full.', 'QuotaExceededError')
   })
   onTestFinished(() => refusal.mockRestore())
+}
+
+it.each([
+  { hasLaterWrite: false, names: ['mine'] },
+  { hasLaterWrite: true, names: ['mine', 'mine, earlier'] },
+])(
+  'an earlier recording of a former own branch stays, as $names',
+  async ({ hasLaterWrite, names }) => {
+    const first = await openPage()
+    const { own } = first.cluster.state()
+    await write(first.cluster, 'recorded')
+    await expect
+      .poll(
+        async () =>
+          new Set(
+            Object.values((await endOf(first.cluster)).servers).map(({ disk }) =>
+              lastIndex(disk.log),
+            ),
+          ).size,
+      )
+      .toBe(1)
+    first.cluster.rename(own, 'mine')
+    await expect.poll(first.storedNames).toEqual(['mine'])
+    refuseRecordingsOf(own)
+    if (hasLaterWrite) await write(first.cluster, 'later')
+    await first.cluster.fork()
+    await first.followUser()
+
+    const { cluster } = await reopenAfterCrash(first)
+    const store = await openSandboxStore(name, cluster.branchDisks)
+    expect(typeof (await store.readContent(own))).toBe(hasLaterWrite ? 'object' : 'string')
+    expect(
+      (await store.list()).map((each) => each.name).filter((each) => each.startsWith('mine')),
+    ).toEqual(names)
+  },
+)
+
+it('a new cluster leaves a named branch with its last write', async () => {
+  const { cluster, store, storedNames } = await openPage()
+  const { own } = cluster.state()
+  cluster.rename(own, 'mine')
+  await expect.poll(storedNames).toEqual(['mine'])
+  await write(cluster, 'the last one')
+  await cluster.request({ type: 'newCluster', servers: 3 })
+  expect(await store.read(own)).toContain('the last one')
+})
+
+it('an old future whose recording can’t be stored keeps its disks, and goes on from them', async () => {
+  const first = await openPage()
+  const { own } = first.cluster.state()
+  refuseRecordingsOf(own)
   await actInPast(first)
 
   const { cluster, followUser } = await reopenAfterCrash(first)

@@ -145,6 +145,23 @@ describe('a reload', () => {
     expect(await tab.storedNames()).toEqual(['my experiment'])
   })
 
+  it('keeps the whole story of a named own branch that is too large for the last runs', async () => {
+    const options = { ...plainHeader.options, snapshotThresholdBytes: 100_000, snapshotTail: 0 }
+    const started = openDebugger(openSimulatedCluster({ ...plainHeader, run: 'first', options }))
+    const first = await openSavedTab(started, 'main')
+    await elect(first.cluster)
+    first.cluster.rename('first', 'mine')
+    for (let i = 0; i < 54; i++) await write(first.cluster, `${i}`.padEnd(40_000, 'v'))
+    first.hide()
+    await expect.poll(first.store.list).toMatchObject([{ length: branchOf(first.cluster).length }])
+    await first.leave()
+    expect(JSON.parse(sessionStorage.getItem('raft-reload/main') ?? '')).toMatchObject([
+      { isCut: true },
+    ])
+    const { cluster } = await openPage('second')
+    expect(sentencesIn(cluster)).toEqual(sentencesIn(first.cluster))
+  })
+
   it('treats a fork that is named “before reload” like any other', async () => {
     const first = await openUsedPage()
     await first.cluster.fork('script')
@@ -342,6 +359,23 @@ describe('the stored branches', () => {
       ])
     expect(await storedNames()).toHaveLength(maxBranches + 1)
     expect(await storedNames()).toContain('mine')
+  })
+
+  it('are not called unsaved if they are only opened while the disk is full', async () => {
+    const first = await openUsedPage()
+    await first.cluster.fork()
+    await first.followUser()
+    await expect.poll(first.storedNames).toContain('main')
+    const second = await reload(first)
+    const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+      throw new DOMException('The disk is full.', 'QuotaExceededError')
+    })
+    await openStoredBranch(second, 'main')
+    await expect
+      .poll(() => put.mock.calls)
+      .toContainEqual([expect.objectContaining({ id: 'first' })])
+    await second.store.list()
+    expect(unsavedWork.getState()).toEqual([])
   })
 
   it('keep their names from the forks of a later page', async () => {

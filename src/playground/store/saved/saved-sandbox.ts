@@ -135,8 +135,9 @@ function saveFormers(
     const former = next === own ? undefined : branches.find(({ id }) => id === own)
     own = next
     if (former === undefined) return
-    // Reading all events takes a while, and the user may reload at once. The latest ones are at hand.
-    for (const { id, length, at, summary, text } of current(former.id) ?? []) {
+    // Reading all events takes a while, and the user may reload at once. A short run is at hand.
+    const whole = current(former.id)?.filter(({ isCut }) => isCut !== true) ?? []
+    for (const { id, length, at, summary, text } of whole) {
       const record = { id, length, at, summary }
       void saveBranch(store, { record, text, name: former.name }, onWritten)
     }

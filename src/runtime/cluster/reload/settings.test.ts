@@ -64,12 +64,17 @@ describe('a note that was kept', () => {
   const note = { living, disks: ['main', 'main/a1'] }
 
   it('comes back as it was', () => {
-    expect(readNote(structuredClone(note), 'main')).toEqual(note)
-    expect(readNote({ living: null, disks: ['main'] }, 'main')).toEqual({
-      living: null,
-      disks: ['main'],
-    })
+    const formers = [{ branch: 'b0', leftAt: 1, cluster: clusterFromSettings('main', kept) }]
+    const whole = { ...note, branch: 'b1', formers }
+    expect(readNote(structuredClone(whole), 'main')).toEqual(whole)
   })
+
+  it.each([note, { living: null, disks: ['main'] }])(
+    'by an earlier release names no branch',
+    (old) => {
+      expect(readNote(old, 'main')).toEqual({ ...old, branch: null, formers: [] })
+    },
+  )
 
   it.each([
     { why: 'nothing was kept', found: null },

@@ -51,12 +51,15 @@ async function stored(shelf: Shelf = 'branches'): Promise<Stored> {
   const database = await resultOf(indexedDB.open(databaseName(savedName, shelf)))
   const table = (name: string) => database.transaction(name).objectStore(name)
   const rows: { id: string; name?: string }[] = await resultOf(table('branches').getAll())
-  const given: { id: string; name: string }[] = await resultOf(table('names').getAll())
-  const keys = await resultOf(table('recordings').getAllKeys())
+  const keys = (await resultOf(table('recordings').getAllKeys())) as string[]
   const texts = await resultOf(table('recordings').getAll())
   database.close()
-  const recordings = Object.fromEntries(keys.map((key, i) => [key, texts[i]]))
-  const names = rows.map(({ id, name = '' }) => given.find((each) => each.id === id)?.name ?? name)
+  const all = keys.map((key, i): [string, string] => [key, texts[i]])
+  const given = Object.fromEntries(all)
+  const recordings = Object.fromEntries(all.filter(([key]) => !key.startsWith('name of ')))
+  const names = rows.map(
+    ({ id, name }): string => JSON.parse(given[`name of ${id}`] ?? '{}').name ?? name,
+  )
   return { names: names.toSorted(), recordings }
 }
 
