@@ -71,7 +71,10 @@ export function saveLastRuns(
 ): void {
   function save(write: (runs: readonly LeftRun[]) => void): void {
     const runs = current()
-    if (runs !== null) write(runs.map((run) => ({ ...run, isActedIn: run.id === actedIn() })))
+    if (runs === null) return
+    // A copy of a “what if” that is still being made comes back whole and as the own branch, or not at all.
+    const ready = runs.filter((run) => !isNewCopy(run) || run.isCut !== true)
+    write(ready.map((run) => ({ ...run, isActedIn: run.id === actedIn() || isNewCopy(run) })))
   }
   addEventListener('pagehide', () => save(lastRuns.writeForTab), { signal })
   onHidden(() => save(lastRuns.writeForBrowser), signal)
@@ -97,6 +100,10 @@ export function saveLastRuns(
     own = state.own
     story = plot
   })
+}
+
+function isNewCopy({ isOwn, summary }: LeftRun): boolean {
+  return isOwn === false && summary?.beginning.type === 'copy'
 }
 
 /** Adds the name. A side branch may also have been stored after it was saved as a last run. */

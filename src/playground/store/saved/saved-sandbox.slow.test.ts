@@ -7,7 +7,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
 import { unsavedWork } from '../../../runtime/storage/work-writer'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { maxEvents } from '../../debug/branches/branch-file'
+import { keptRun, maxEvents } from '../../debug/branches/branch-file'
 import { maxBranches } from '../../debug/branches/put-branch'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
@@ -387,6 +387,19 @@ describe('the stored branches', () => {
     await cluster.fork()
     expect(branchOf(cluster).name).toBe('fork 2')
   })
+})
+
+it('a copy of a “what if” becomes the own branch, although the page ended before that', async () => {
+  const first = await openUsedPage()
+  const run = keptRun(await first.cluster.recording(8), { id: 'copy', name: 'What if' })
+  await first.cluster.open(run, { origin: 'stored', beginning: { type: 'copy', at: 1 } })
+  await first.cluster.continueBranch('copy')
+  await expect
+    .poll(() => (dispatchEvent(new Event('pagehide')), sessionStorage.getItem('raft-reload/main')))
+    .toContain('"id":"copy"')
+  first.crash()
+  const { cluster } = await openPage('second')
+  expect(branchOf(cluster, cluster.state().own)).toMatchObject({ name: 'What if', earliest: 0 })
 })
 
 it('a new cluster takes no stored name, and changes none', async () => {

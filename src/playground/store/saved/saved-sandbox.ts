@@ -114,6 +114,9 @@ async function reopen(
     )
   const isContinued = cluster.state().own === own.id
   if (!isContinued && own.id !== null) cluster.discard(own.id)
+  const beginning = own.run?.summary?.beginning
+  // For the user it is the same branch.
+  if (!isContinued && beginning !== undefined) cluster.label(cluster.state().own, { beginning })
   if (store === null) return
   if (other !== undefined && cluster.state().branches.every(({ id }) => id !== other.id)) {
     const { text, ...record } = other
