@@ -307,6 +307,7 @@ describe('every file keeps the rules', () => {
     expect(matching(/\/web-storage'/)).toEqual([
       'src/runtime/storage/keys.ts',
       'src/runtime/storage/stored.ts',
+      'src/runtime/storage/work-journal.ts',
       // The first script has no room for the table.
       'src/ui/app/first-run/first-frame.ts',
     ])

@@ -8,6 +8,7 @@ import {
   subscribeToOtherTabs,
 } from '../adapters/web-storage'
 import type { StorageKey } from './keys'
+import { noteInJournal } from './work-journal'
 
 /** The values under one row of `storageKeys`. Each has a name, such as that of a cluster. */
 export interface Stored<T> {
@@ -39,7 +40,15 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
 
   function write(name: string, change: T): boolean {
     const stored = read(name)
-    return setItem(area, prefix + name, stored === null ? change : merge(stored, change))
+    const value = stored === null ? change : merge(stored, change)
+    const isSaved = setItem(area, prefix + name, value)
+    if (isSaved && key.isWork === true) noteInJournal(prefix + name, value)
+    return isSaved
+  }
+
+  function remove(name: string): void {
+    removeItem(area, prefix + name)
+    if (key.isWork === true) noteInJournal(prefix + name, null)
   }
 
   /** The keys of another site go on with its path and a slash. */
@@ -50,7 +59,7 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
   return {
     read,
     write,
-    remove: (name) => removeItem(area, prefix + name),
+    remove,
     names: () =>
       listKeys(area)
         .filter(isOwn)
