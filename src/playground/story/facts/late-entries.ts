@@ -5,8 +5,8 @@ import { writesOf } from './entries'
 import { note, type StepObserver } from './observer'
 
 /**
- * Notes the refusal of an old leader's late message: one that the user has released, or one with commands whose sender
- * has lost its place meanwhile. Other refusals are no news, because the sender's step-down tells their reason.
+ * Notes the refusal of an old leader's late message: one that the user has released, or one with commands that was sent
+ * before another leader won. Other refusals are no news, because the sender's step-down tells their reason.
  */
 export function afterRefusal(
   observer: StepObserver,
@@ -24,7 +24,7 @@ export function afterRefusal(
     const writes = writesOf(
       message.entries.flatMap((entry) => (entry.type === 'command' && sentIn(entry.command)) || []),
     )
-    const isLate = sender === undefined || (!stillLeads && sentAt <= known.lastWinAt)
+    const isLate = !stillLeads && sentAt <= known.lastWinAt
     if (known.released.includes(id) || (isLate && writes.count > 0))
       return note(observer, {
         type: 'lateEntries',
