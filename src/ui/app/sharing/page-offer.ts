@@ -98,6 +98,6 @@ function offerOfCheck(page: TracePage): PageOffer {
   return {
     type: 'nothing',
     sentence:
-      'This file is only in your browser, so no link can open it. Send the file itself. The reader drops it on this page.',
+      'What you checked is only in your browser, so no link can open it. Send the file or the text that you pasted. The reader drops or pastes it under Check.',
   }
 }
