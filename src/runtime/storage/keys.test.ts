@@ -106,6 +106,7 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     ],
   },
   traceMapping: { key: 'raft-trace/mapping', ...lastWriteWins('{"term":"t"}', '{"term":"u"}') },
+  checkDrafts: { key: 'raft-check/pasted', ...lastWriteWins('a', 'b') },
   clusterSettings: {
     key: 'raft/main',
     siteKey: `raft/${site}main`,

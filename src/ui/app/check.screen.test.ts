@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest'
 
+import sample from '../../judge/trace-run/sample.jsonl?raw'
 import { replaceGlobal } from './testing/browser-outputs'
 import { openApp, sees, textOf, waitFor } from './testing/open-app'
 import { all, attributesOf, becomes, one, seesTexts, textsOf } from './testing/read-page'
+
+const boxes = () => all('textarea').map((box) => (box as HTMLTextAreaElement).value)
 
 it('Check has a sample of a trace', async () => {
   const app = await openApp('#/check')
@@ -42,7 +45,6 @@ it.each([
   ['trace', '{"ev":"start","nodes":"abc"}'],
 ])('a pasted %s is still in its box after an error, and after Back', async (_, text) => {
   const { user, press } = await openApp('#/check')
-  const boxes = () => all('textarea').map((box) => (box as HTMLTextAreaElement).value)
   await user.click(await one('textarea'))
   await user.paste(text)
   await press('Check the text')
@@ -51,6 +53,41 @@ it.each([
   history.back()
   await seesTexts('main [role=alert]', [])
   await becomes(boxes, [text])
+})
+
+it('a text that is not yet checked is still in its box after a reload', async () => {
+  const app = await openApp('#/check')
+  await app.user.type(await one('textarea'), 'half a trace')
+  app.close()
+  await openApp(null)
+  await becomes(boxes, ['half a trace'])
+})
+
+it('a mapping that is not yet applied stays with its trace after a reload', async () => {
+  replaceGlobal('fetch', async () => new Response(sample.replaceAll('voteGranted', 'xyz')))
+  const app = await openApp('#/trace?file=a.jsonl')
+  await sees('Replace each <placeholder>.')
+  await app.user.clear(await one('textarea'))
+  expect(textOf()).not.toContain('Replace each')
+  await app.user.paste('{"voteGranted": xyz')
+  app.close()
+
+  const other = await openApp('#/trace?file=b.jsonl')
+  await becomes(boxes, [expect.stringContaining('<xyz>')])
+  other.close()
+
+  await openApp('#/trace?file=a.jsonl')
+  await becomes(boxes, ['{"voteGranted": xyz'])
+})
+
+it('Share does not take a pasted text for a file', async () => {
+  const { user, press, viewStore } = await openApp('#/check')
+  await user.click(await one('textarea'))
+  await user.paste(sample)
+  await press('Check the text')
+  await sees('n1 votes for n3')
+  viewStore.setState({ dialog: 'share' })
+  await sees('Send the file or the text that you pasted.')
 })
 
 const readsSeven = [

@@ -10,6 +10,8 @@ import {
 } from '../../judge/trace-run/read-trace'
 import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStoredWork } from '../../runtime/storage/stored-work'
 import { formatRoute, type TracePage } from '../../route'
 import { PresentButton } from '../controls/header/Header'
 import { PageBar } from '../controls/header/PageBar'
@@ -37,6 +39,11 @@ interface CheckPageProps {
   readonly openElsewhere: (file: File, stores: Stores) => Promise<void>
 }
 
+const drafts = openStoredWork(storageKeys.checkDrafts, {
+  what: () => 'the text that you pasted',
+  file: (text) => new File([text], 'pasted.txt'),
+})
+
 /** The page of somebody else's Raft, from a trace or a history. */
 export function CheckPage({ route, openElsewhere }: CheckPageProps) {
   const stores = useStores()
@@ -45,9 +52,15 @@ export function CheckPage({ route, openElsewhere }: CheckPageProps) {
     run(async () => {
       if (await isRunOrScenario(file)) await openElsewhere(file, stores)
       else await openInCheck(file, stores.viewStore)
+      // The text is now stored as a file, which may be larger than a draft.
+      if ((await pastedText(file)) !== null) drafts.remove('pasted')
     })
   // The text outlives the box, so that it is still there after an error and after Back.
-  const [text, setText] = useState('')
+  const [text, setText] = useState(() => drafts.read('pasted') ?? '')
+  function onText(typed: string): void {
+    drafts.write('pasted', typed)
+    setText(typed)
+  }
   const picker = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -55,7 +68,8 @@ export function CheckPage({ route, openElsewhere }: CheckPageProps) {
         key={formatRoute(route)}
         route={route}
         text={text}
-        onText={setText}
+        onText={onText}
+        onPasted={(pasted) => setText((typed) => (typed === '' ? pasted : typed))}
         onOpen={onOpen}
         onPick={() => picker.current?.click()}
       />
@@ -66,13 +80,12 @@ export function CheckPage({ route, openElsewhere }: CheckPageProps) {
 
 interface CheckedFileProps extends InputProps {
   readonly route: TracePage
+  readonly onPasted: (text: string) => void
 }
 
-function CheckedFile({ route, ...input }: CheckedFileProps) {
+function CheckedFile({ route, onPasted, ...input }: CheckedFileProps) {
   const [mapping, setMapping] = useState(() => savedTraceView().mapping ?? route.mapping ?? '')
-  const loaded = useLoaded(route, mapping, (pasted) => {
-    if (input.text === '') input.onText(pasted)
-  })
+  const loaded = useLoaded(route, mapping, onPasted)
   const [historyProblem, setHistoryProblem] = useState<string | null>(null)
   function applyMapping(text: string): void {
     saveTraceView({ mapping: text, event: null, stage: null })
@@ -109,6 +122,7 @@ function CheckedFile({ route, ...input }: CheckedFileProps) {
           key={loaded.mapping}
           run={loaded.run}
           first={loaded.first}
+          address={formatRoute(route)}
           mapping={mapping}
           onMapping={applyMapping}
         />

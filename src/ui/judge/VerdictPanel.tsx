@@ -12,13 +12,15 @@ import { rules } from '../../judge/traces/rule-table'
 import type { Citation, Finding, Verdict } from '../../judge/traces/verdict'
 import { reasonOf } from '../../core/lib/reason-of'
 import { storageKeys } from '../../runtime/storage/keys'
-import { openStoredWork } from '../../runtime/storage/stored-work'
+import { openStoredWork, type WorkForm } from '../../runtime/storage/stored-work'
 import { Icon } from '../parts/Icon'
 import { LineButton } from './LinePanel'
 import styles from './Trace.module.css'
 import type { CursorProps } from './use-cursor'
 
 export interface MappingProps {
+  /** The address of the trace. */
+  readonly address: string
   /** The mapping that is applied, as the user wrote it. */
   readonly mapping: string
   readonly onMapping: (text: string) => void
@@ -175,25 +177,36 @@ function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding 
   )
 }
 
-/** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
-const storedMapping = openStoredWork(storageKeys.traceMapping, {
+const mappingAsWork: WorkForm<string> = {
   what: () => 'your mapping',
   file: (text) => new File([text], 'mapping.json'),
-})
+}
+
+/** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
+const storedMapping = openStoredWork(storageKeys.traceMapping, mappingAsWork)
+const typedMappings = openStoredWork(storageKeys.checkDrafts, mappingAsWork)
 
 function MappingForm({
   draft,
   isNeeded,
+  address,
   mapping,
   onMapping,
 }: MappingProps & { readonly draft: Verdict['draftMapping']; readonly isNeeded: boolean }) {
-  const [text, setText] = useState(draft === null ? mapping : JSON.stringify(draft, null, 2))
+  const [unapplied] = useState(() => typedMappings.read(address))
+  const [text, setText] = useState(
+    unapplied ?? (draft === null ? mapping : JSON.stringify(draft, null, 2)),
+  )
   const [problem, setProblem] = useState('')
   const [last] = useState(() => storedMapping.read('mapping') ?? '')
   const form = useRef<HTMLDetailsElement>(null)
   useEffect(() => {
     if (isNeeded && form.current?.open) form.current.scrollIntoView({ block: 'nearest' })
   }, [isNeeded])
+  function edit(typed: string): void {
+    typedMappings.write(address, typed)
+    setText(typed)
+  }
   function apply(wanted: string): void {
     try {
       readMapping(wanted)
@@ -202,22 +215,26 @@ function MappingForm({
     }
     setProblem('')
     if (wanted.trim() !== '') storedMapping.write('mapping', wanted)
+    typedMappings.remove(address)
     onMapping(wanted)
   }
   return (
-    <details ref={form} open={draft !== null || (isNeeded && mapping !== '')}>
+    <details ref={form} open={draft !== null || unapplied !== null || (isNeeded && mapping !== '')}>
       {/* On a small screen, the headline is scrolled away. */}
       <summary>
         {isNeeded && draft !== null ? 'A mapping is needed to judge it' : 'Mapping'}
       </summary>
-      <p>On the left the paper’s names, on the right yours. Replace each &lt;placeholder&gt;.</p>
+      <p>
+        On the left the paper’s names, on the right yours.
+        {/<.*>/u.test(text) && ' Replace each <placeholder>.'}
+      </p>
       <textarea
         aria-label="Mapping"
         rows={Math.min(9, text.split('\n').length + 1)}
         spellCheck={false}
         autoCapitalize="off"
         value={text}
-        onChange={({ target }) => setText(target.value)}
+        onChange={({ target }) => edit(target.value)}
       />
       {problem !== '' && (
         <p role="alert" className={styles.problem}>
