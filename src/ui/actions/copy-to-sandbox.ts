@@ -2,7 +2,7 @@ import { keptRun, maxReread } from '../../playground/debug/branches/branch-file'
 import { shownBranch } from '../../playground/store/debug-store'
 import { setPresenting } from '../../playground/store/navigate'
 import { showWhileLive } from '../../playground/store/new-branch'
-import { titleOfRun } from '../../playground/store/title-of-run'
+import { openedName, titleOfRun } from '../../playground/store/title-of-run'
 import { linkOf } from '../../route'
 import { newRunName } from '../../runtime/cluster/reload/settings'
 import { readName } from '../../runtime/recording/shared-run'
@@ -11,7 +11,7 @@ import type { Stores } from '../parts/stores'
 /** Continues the shown “what if” in the sandbox, as an act of the user there. */
 export async function copyToSandbox({ cluster, viewStore, place }: Stores): Promise<void> {
   if (place === undefined) return
-  const title = titleOfRun(linkOf(viewStore.getState().route) ?? '')
+  const title = titleOfRun(linkOf(viewStore.getState().route) ?? '', openedName(cluster.state()))
   const wasPlaying = cluster.isPlaying()
   if (wasPlaying) await cluster.requestLive({ type: 'pause' })
   await cluster.caughtUp()

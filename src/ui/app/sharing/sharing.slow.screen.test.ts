@@ -271,6 +271,10 @@ describe('the link of a run', () => {
       compared: { names: ['rough', 'calm'] },
     })
     expect(reader.viewStore.getState().selection).toEqual(selection)
+    await seesTexts('[data-link-title]', ['A shared run: rough'])
+    const calm = reader.cluster.state().branches.find(({ name }) => name === 'calm')
+    await reader.cluster.goTo(10, calm?.id)
+    await seesTexts('[data-link-title]', ['A shared run: calm'])
     reader.close()
 
     const other = await openLink(alone)

@@ -309,7 +309,7 @@ right "Lead" "It needs votes."`)
     const sandbox = app.places.sandbox.cluster.state().branches
     await app.press('Try it yourself')
     await arrivesAt(/^#\/scenario\?length=.*&try=/u)
-    expect(titleOfRun(location.hash)).toBe('Two questions')
+    expect(titleOfRun(location.hash, null)).toBe('Two questions')
     expect(app.cluster.isPlaying()).toBe(false)
     const servers = () => Object.keys(app.clusterStore.getState().world?.servers ?? {})
     expect(servers()).toHaveLength(3)

@@ -6,17 +6,18 @@ import { WayButton } from '../../controls/time/TimeButtons'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkTitle.module.css'
-import { titleOfRun } from '../../../playground/store/title-of-run'
+import { openedName, titleOfRun } from '../../../playground/store/title-of-run'
 
 /** The title and the note of the link whose run is shown. A “what if” says so, and can be copied from here. */
 export function LinkTitle({ className }: { readonly className?: string | undefined }) {
-  const { viewStore, place } = useStores()
+  const { debugStore, viewStore, place } = useStores()
   const link = useFrameStore(viewStore, ({ route }) => linkOf(route))
+  const shownName = useFrameStore(debugStore, openedName)
   if (link === null) return null
   const isWhatIf = whatIfIn(link) !== null
   const words = wordsIn(link)
   // A page needs a title to be told from the sandbox. A frame has only the one that its author gave it.
-  const title = place === undefined ? words.title : titleOfRun(link)
+  const title = place === undefined ? words.title : titleOfRun(link, shownName)
   const note = isWhatIf ? null : words.note
   if (title === null && note === null) return null
   return (
