@@ -169,6 +169,14 @@ it.each([
   expect((await told(`${lines}; settle`)).join('\n')).toContain(words)
 })
 
+it('keeps the stage of a refusal when one more server refuses, so that Next stops once', async () => {
+  const late = 'put A x=1 @S1; crash S1; timeout S2; deliver RV; deliver AE S1>S2'
+  const one = (await storyOfLines(late)).at(-1)
+  const two = (await storyOfLines(`${late}; deliver AE S1>S3`)).at(-1)
+  expect(one?.title).toBe('S2 refuses S1’s copy of x=1')
+  expect(two).toMatchObject({ title: 'S2 and S3 refuse S1’s copy of x=1', stage: one?.stage })
+})
+
 it('tells the timeout of a candidate once, although a freeze interrupts its election', async () => {
   const acts = (['timeout', 'freeze', 50, 'thaw', 50] as const).map((type): Request | number => {
     if (type === 'timeout') return { type, server: S3, timer: 'election' }

@@ -37,6 +37,8 @@ function partsOf(episode: Episode): Stage {
       return [episode.stage === 'learned' ? 'committed' : episode.stage]
     case 'sum':
       return [(episode.counts.skipped ?? 0) > 0, ...leadingCounts(episode.counts).flat()]
+    case 'lateEntries':
+      return ['refused']
     default:
       return 'servers' in episode ? episode.servers : [episode.event]
   }

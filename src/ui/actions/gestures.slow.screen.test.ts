@@ -87,10 +87,11 @@ async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {},
 describe('Split the vote', () => {
   const cases = [3, 4, 5, 7].flatMap((size) => [0, 25, 40].map((ms) => ({ size, ms })))
   it.each(cases)('splits $size servers, $ms ms into a write', async ({ size, ms }) => {
-    const { put, perform, split, run, world, story } = await openClass(size, size + ms)
+    const { cluster, put, perform, split, run, world, story } = await openClass(size, size + ms)
     await put('y')
     await run(ms)
     await perform(split())
+    expect(shownStoryOf(cluster.state()).steps.at(-1)?.title).toMatch(/^The votes split/u)
     await run(2000)
     expect(story()).toContain('The votes split in term')
     expect(leaderOf(world())).not.toBeNull()
