@@ -51,12 +51,14 @@ it('keeps a refusal that a retry has crossed', async () => {
 
 it('tells the reply on the line if a command has several', async () => {
   const slides = await slidesOf(await linkedRun('replies-out-of-order'))
-  expect(slideWith(slides, 'The reply: x=4.').views).toMatchObject([{ outcome: 'x=4' }])
+  expect(slideWith(slides, '“increment x by 1” returned 4').views).toMatchObject([
+    { outcome: 'x=4' },
+  ])
 })
 
 it('does not call a read of the newest value stale', async () => {
   const slides = await slidesOf(await linkedRun('replies-out-of-order'))
-  expect(slideWith(slides, 'has replied with x=5').views).toMatchObject([
+  expect(slideWith(slides, 'read x as 5').views).toMatchObject([
     { outcome: 'x=5', wrongWord: 'wrong' },
   ])
 })
