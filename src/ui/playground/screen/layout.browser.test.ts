@@ -251,8 +251,8 @@ it('a cause stays under the pointer when it is clicked', async () => {
   select(viewStore, { type: 'event', event: cluster.state().stop?.event ?? 0 })
   const last = '[aria-label=Causes] > li:last-child'
   await patiently(() => expect(all(last)).toHaveLength(1))
-  // The chain is short enough to be in view without scrolling.
-  all('[aria-label=Inspector]')[0]?.scrollTo(0, 40)
+  // Otherwise the click itself would scroll to a cause that is out of view.
+  all(last)[0]?.scrollIntoView({ block: 'center' })
   const top = all(last)[0]?.getBoundingClientRect().top
   await userEvent.click(all(`${last} button`)[0] ?? expect.unreachable())
   await patiently(() => expect(all(`${last}[aria-current]`)).toHaveLength(1))
