@@ -49,7 +49,7 @@ test('an error in the text of a link is named with its place, and the page goes 
 }) => {
   await raft.visit(`./?speed=1#/scenario?text=${splitVote}timeuot%20S1`)
   await expect(view.notices).toHaveText([
-    /^The scenario of this link has an error in line 6, column 1: Unknown word `timeuot`\. Did you mean `timeout`\?$/,
+    /^The scenario of this link has an error in line 6, column 1: Unknown word `timeuot`\. Did you mean `timeout`\? The link ends in an unfinished line, so it may be cut off\.$/,
   ])
   await expect(scenario.errors).toHaveCount(1)
   await raft.openedWithLeader()

@@ -8,7 +8,7 @@ const mappings = openStored(storageKeys.traceMapping)
 
 /** Returns a function that takes local storage back to now, as a browser does that is killed before it has written it. */
 function rememberDisk(): () => void {
-  const written = Object.entries<string>({ ...localStorage })
+  const written = Object.entries<string>(localStorage)
   return () => {
     localStorage.clear()
     for (const [key, value] of written) localStorage.setItem(key, value)
