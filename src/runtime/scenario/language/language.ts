@@ -324,7 +324,7 @@ const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
     'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. Line breaks in a recording or a text in straight quotation marks don’t matter, nor does a `>` before a line, so a lesson survives mail.',
-    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson has several recordings, the events of each must not go back. If events and recordings don’t fit together, the editor and `run` report an error.',
+    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson has several recordings, the events of each must not go back. If events and recordings don’t fit together, the editor and `run` report an error. A lesson whose steps all use one recording still opens from a link, with a notice.',
     '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
     'Other lines continue from the event, with time paused. A client of your own needs a `register` line there. The next `event` line returns to the recording.',
   ],
