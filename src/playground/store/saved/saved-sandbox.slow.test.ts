@@ -36,8 +36,8 @@ async function reload(tab: SavedTab, onDisks: readonly string[] = []): Promise<S
 }
 
 /** A page with a leader, and x=1. */
-async function openUsedPage(): Promise<SavedTab> {
-  const tab = await openPage('first')
+async function openUsedPage(run = 'first'): Promise<SavedTab> {
+  const tab = await openPage(run)
   await elect(tab.cluster)
   await write(tab.cluster, '1')
   return tab
@@ -61,6 +61,10 @@ const crash = (cluster: Debugger, server = s3) =>
 const namesIn = (cluster: Debugger) => cluster.state().branches.map(({ name }) => name)
 const sentencesIn = (cluster: Debugger, id?: string) =>
   storyOf(branchOf(cluster, id).timeline).map(({ sentence }) => sentence)
+
+/** The pages of earlier tests still write, so a test of a full disk needs a branch id of its own. */
+const unsavedOf = (branch: string) =>
+  unsavedWork.getState().flatMap(({ id, what }) => (id.endsWith(` ${branch}`) ? [what] : []))
 
 async function openStoredBranch({ cluster, store }: SavedTab, name: string): Promise<string> {
   const kept = (await store.list()).find((each) => each.name === name) ?? expect.fail(name)
@@ -287,8 +291,8 @@ describe('the disks', () => {
 })
 
 describe('an act in the past', () => {
-  async function actInPast(): Promise<SavedTab> {
-    const tab = await openUsedPage()
+  async function actInPast(run = 'first'): Promise<SavedTab> {
+    const tab = await openUsedPage(run)
     await tab.cluster.goTo(8)
     await crash(tab.cluster)
     return tab
@@ -307,14 +311,14 @@ describe('an act in the past', () => {
   })
 
   it('gets the disks while nothing else can be stored, which is said and made up for', async () => {
-    const { cluster, followUser, storedNames, hide } = await actInPast()
-    const unsaved = () => unsavedWork.getState().map(({ what }) => what)
+    const { cluster, followUser, storedNames, hide } = await actInPast('refused')
+    const unsaved = () => unsavedOf('refused')
     const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
       throw new DOMException('The disk is full.', 'QuotaExceededError')
     })
+    cluster.rename('refused', 'mine')
     await followUser()
     expect(cluster.state().own).toBe(cluster.state().live)
-    cluster.rename('first', 'mine')
     await expect
       .poll(unsaved)
       .toEqual(expect.arrayContaining(['the branch “mine”', 'the name “mine”']))
@@ -362,7 +366,7 @@ describe('the stored branches', () => {
   })
 
   it('are not called unsaved if they are only opened while the disk is full', async () => {
-    const first = await openUsedPage()
+    const first = await openUsedPage('intact')
     await first.cluster.fork()
     await first.followUser()
     await expect.poll(first.storedNames).toContain('main')
@@ -373,9 +377,9 @@ describe('the stored branches', () => {
     await openStoredBranch(second, 'main')
     await expect
       .poll(() => put.mock.calls)
-      .toContainEqual([expect.objectContaining({ id: 'first' })])
+      .toContainEqual([expect.objectContaining({ id: 'intact' })])
     await second.store.list()
-    expect(unsavedWork.getState()).toEqual([])
+    expect(unsavedOf('intact')).toEqual([])
   })
 
   it('keep their names from the forks of a later page', async () => {
