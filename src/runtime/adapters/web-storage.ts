@@ -46,6 +46,11 @@ export function listKeys(area: StorageArea): readonly string[] {
   }
 }
 
+/** Tells this tab's subscribers of a change, as if another tab had made it. */
+export function announceChange(key: string): void {
+  dispatchEvent(new StorageEvent('storage', { key }))
+}
+
 /**
  * Calls the listener with each key that another tab changes, and with null if any key may have changed. Returns a
  * function that unsubscribes.

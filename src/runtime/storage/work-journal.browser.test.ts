@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 
 import { storageKeys } from './keys'
 import { openStored } from './stored'
@@ -24,7 +24,10 @@ it('repeats the writes and removals that a killed browser has lost, and no other
   mappings.write('changed', 'new')
   mappings.remove('removed')
   kill()
+  const heard: unknown[] = []
+  onTestFinished(mappings.subscribe(() => heard.push(mappings.read('changed'))))
   await openJournal()
+  expect(heard).toContain('new')
   const found = ['changed', 'removed', 'elsewhere'].map((name) => mappings.read(name))
   expect(found).toEqual(['new', null, 'newer'])
 })

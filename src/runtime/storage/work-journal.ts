@@ -4,7 +4,7 @@
  * of the last write that it has, and the next page repeats the later ones.
  */
 import { open, transact } from '../adapters/disk/database-indexeddb'
-import { getItem, removeItem, setItem } from '../adapters/web-storage'
+import { announceChange, getItem, removeItem, setItem } from '../adapters/web-storage'
 
 /** The last write of a key. */
 interface JournalEntry {
@@ -29,6 +29,8 @@ export async function openJournal(): Promise<void> {
     if (value === null) removeItem('local', key)
     else if (!setItem('local', key, value)) return
     setItem('local', timeKey, at)
+    // A page's code may have loaded meanwhile, and read the old value.
+    announceChange(key)
   }
 }
 
