@@ -29,7 +29,12 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       // `scripts/bundles.ts` decides where a module goes, and the first frame is meant to take time.
-      checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
+      // React Flow brings a directive for a compiler that we don't use.
+      checks: {
+        ineffectiveDynamicImport: false,
+        bundlerTimings: false,
+        moduleLevelDirective: false,
+      },
       output: {
         // The first page carries the names of all lazy files, and hashes don't compress.
         chunkFileNames: 'assets/[name]-[hash:7].js',

@@ -19,8 +19,14 @@ test.use({ raft: { patient: true, speed: 0.2, servers: 3 } })
 const api = 'https://store.test/api/v1/'
 const put = (body: string, headers = {}) => ({ method: 'PUT', body, headers })
 
+/** What can be passed into a page. */
+type Sent = Pick<RequestInit, 'method' | 'credentials' | 'redirect'> & {
+  readonly body?: string
+  readonly headers?: Readonly<Record<string, string>>
+}
+
 /** The status, ETag and text of the answer, or `failed`. */
-function send(app: Page, address: string, init: RequestInit = {}): Promise<string> {
+function send(app: Page, address: string, init: Sent = {}): Promise<string> {
   return app.evaluate(
     ([url, given]) =>
       fetch(url, given).then(

@@ -74,21 +74,19 @@ export function installStamp({ version, platform, arch }) {
 }
 
 /**
- * The range of `engines` in package.json, which is that of Vite's native bindings.
+ * The range of `engines` in package.json.
  *
  * @param {string} version
  * @returns {boolean}
  */
 export function isSupportedNode(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
+  return Number.parseInt(version, 10) >= 26
 }
 
 /** Ends the process with one sentence if this Node can't build the project. */
 export function requireSupportedNode() {
   const { node } = process.versions
-  if (!isSupportedNode(node))
-    fail(`This is Node ${node}. Use Node 22.12 or newer, or Node 20 from 20.19 on.`)
+  if (!isSupportedNode(node)) fail(`This is Node ${node}. Use Node 26 or newer.`)
 }
 
 /**

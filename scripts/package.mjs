@@ -38,7 +38,7 @@ async function bundle(name, entry) {
     ssr: { noExternal: true, external: ['@playwright/test'] },
     build: {
       ssr: entry,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       emitAssets: true,
       outDir: folder,

@@ -39,7 +39,7 @@ async function bundle(entry) {
     plugins: [scriptText(), scriptsInPlace()],
     build: {
       ssr: entry,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       sourcemap: true,
       outDir,

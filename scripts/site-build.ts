@@ -114,10 +114,11 @@ async function drawPages(): Promise<Drawing> {
   const resourceLimits = { maxYoungGenerationSizeMb: 192 }
   const thread = new Worker(join(program, 'prerender.mjs'), { resourceLimits })
   const messages = on(thread, 'message')
-  const [{ firstPage, names }] = (await messages.next()).value
+  const nextMessage = async () => (await messages.next()).value?.[0]
+  const { firstPage, names } = await nextMessage()
   const code = readdirSync(program).map((file) => readFileSync(join(program, file), 'utf8'))
   async function stills(): Promise<Files> {
-    const [drawn] = (await messages.next()).value
+    const drawn = await nextMessage()
     await thread.terminate()
     // `npm start` ends by a signal, after which nothing is cleaned up.
     rmSync(program, { recursive: true })

@@ -25,8 +25,7 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
       - uses: actions/setup-node@53b83947a5a98c8d113130e565377fae1a50d02f # v6.3.0
         with:
-          # Trusted publishing needs npm 11.
-          node-version: 24
+          node-version-file: .nvmrc
       # Publishing runs the `prepare` script, which builds the package.
       - run: npm ci --ignore-scripts
       - run: test "v$(node -p "require('./package.json').version")" = "$GITHUB_REF_NAME"

@@ -18,26 +18,24 @@ jobs:
   checks:
     uses: ./.github/workflows/checks.yml
 
-  # The lock file must have the binaries of each platform, for older and newer versions of npm.
+  # The lock file must have the binaries of each platform.
   install:
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        # With npm 10 and 11.
-        node: [20, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
       - uses: actions/setup-node@53b83947a5a98c8d113130e565377fae1a50d02f # v6.3.0
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .nvmrc
       # Also builds the site and the package.
       - run: npm ci
       # The job `checks` runs them on Linux.
       - run: npm test
-        if: runner.os != 'Linux' && matrix.node == 24
+        if: runner.os != 'Linux'
 
   # npm 12 refuses some installs that earlier versions allow.
   npm-12:
@@ -47,7 +45,7 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
       - uses: actions/setup-node@53b83947a5a98c8d113130e565377fae1a50d02f # v6.3.0
         with:
-          node-version: 26
+          node-version-file: .nvmrc
       - run: npm install --global npm@12
       - run: npm ci
       - run: npm run example

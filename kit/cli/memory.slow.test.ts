@@ -10,7 +10,7 @@ import { tempFolder } from './testing/cli'
 const { folder, file } = tempFolder()
 const program = join(folder, 'package', 'cli.mjs')
 const smallHeap = '--max-old-space-size=64'
-/** Node 24's young generation of 192 MB, on every version. */
+/** A young generation of 192 MB, whatever the machine's memory. */
 const largeYoungGeneration = '--max-semi-space-size=64'
 const remedy = "needs more memory than Node's heap of 64 MB."
 const rows = '0 :invoke :write 1\n0 :ok :write 1\n'

@@ -10,10 +10,10 @@ export interface Hold extends Fault {
 
 /** Where a request and the test wait for each other. */
 export class Gate {
-  readonly reached = signal()
-  readonly opened = signal()
+  readonly reached = Promise.withResolvers<void>()
+  readonly opened = Promise.withResolvers<void>()
   /** The request has ended, or is held by its next gate. */
-  readonly passed = signal()
+  readonly passed = Promise.withResolvers<void>()
   /** Whether a request is on its way through this gate. */
   isTaken = false
 }
@@ -36,11 +36,4 @@ export function holdOf(fault: Fault, gate: Gate, timeoutMs: number): Hold {
   }
   const release = () => untilHeld().then(undo)
   return { ...fault, untilHeld, release, undo, [Symbol.asyncDispose]: undo }
-}
-
-/** Node 20 has no `Promise.withResolvers`. */
-function signal(): { readonly promise: Promise<void>; readonly resolve: () => void } {
-  let resolve!: () => void
-  const promise = new Promise<void>((done) => (resolve = done))
-  return { promise, resolve }
 }

@@ -13,7 +13,7 @@ export async function connectMarionette(port) {
   const socket = connect(port, '127.0.0.1')
   let received = Buffer.alloc(0)
   let lastId = 0
-  socket.on('data', (data) => {
+  socket.on('data', (/** @type {Buffer} */ data) => {
     received = Buffer.concat([received, data])
     for (;;) {
       const start = received.indexOf(':') + 1

@@ -56,7 +56,7 @@ export function nextEvent(world: World): NextEvent | null {
 
 type Details = Pick<NextEvent, 'blocked' | 'loss' | 'flying' | 'timer'>
 
-/** Each field is named, because Node 20 is very slow at adding fields to a spread object, and every step lists all events. */
+/** Each field is named, because adding fields to a spread object is slow, and every step lists all events. */
 function eventOf(event: Omit<NextEvent, keyof Details> & Partial<Details>): NextEvent {
   const { id, kind, peer, at, request } = event
   const { blocked = null, loss = null, flying = null, timer = null } = event

@@ -18,7 +18,7 @@ const openCluster = (run: string) => openDebugger(openSimulatedCluster({ ...plai
 /** Resolves, once the earlier events are read, with a function that gives the runs that the page would leave. */
 async function record(cluster: Debugger): Promise<() => readonly LeftRun[]> {
   const current = recordForReload(cluster)
-  await expect.poll(current).not.toBeNull()
+  await expect.poll(() => current()).not.toBeNull()
   return () => current() ?? []
 }
 

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 
 import { readText } from './decode-text'
 
-// Node 20 joins the members of a gzip file by itself, so only a browser shows that they are split.
 function gzip(text: string): Promise<Blob> {
   return new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'))).blob()
 }

@@ -123,6 +123,6 @@ async function* inflateMember(chunks: AsyncIterable<Uint8Array>): AsyncGenerator
     await reader.cancel().catch(() => {})
   }
   await written
-  // A member ends with its size. Node 20 would skip text that was appended.
+  // A member ends with its size.
   if (trailer > size) throw damaged
 }

@@ -96,7 +96,7 @@ it('a reload leaves out a branch that was only watched, and the own cluster runs
   const { cluster, storedNames } = await reload(first)
   expect(cluster.state()).toMatchObject({ live: own, branches: [{ id: own }] })
   expect(await storedNames()).toEqual([])
-  await expect.poll(cluster.isPlaying).toBe(true)
+  await expect.poll(() => cluster.isPlaying()).toBe(true)
   expect(cluster.state().speed).toBe(perMille / 1000)
 })
 
@@ -112,7 +112,7 @@ it('a write that was acknowledged after the last recording survives a crash', as
   expect(cluster.state().branches).toMatchObject([{ name: 'mine', isNamed: true }])
   expect(await storedNames()).toContain('mine, earlier')
   expect(branchOf(cluster).preface).toMatch(/newer than the recording/u)
-  await expect.poll(cluster.isPlaying).toBe(true)
+  await expect.poll(() => cluster.isPlaying()).toBe(true)
   await expectValue(cluster, '3')
 })
 

@@ -101,7 +101,7 @@ it('tells the wait of a write that running on has passed', async () => {
   await stores.cluster.request({ type: 'crash', server: s2, fault: null })
   await stores.cluster.request({ type: 'crash', server: s3, fault: null })
   put('2')
-  await expect.poll(caption).toContain('A client sends put x=2')
+  await expect.poll(() => caption()).toContain('A client sends put x=2')
   await stores.cluster.move('nextStep')
   expect(caption()).toMatchInlineSnapshot(
     `"x=2 is in the logs of 1 of 3 servers. That is no majority, so the client waits."`,

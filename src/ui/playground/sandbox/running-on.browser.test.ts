@@ -36,7 +36,7 @@ async function crashS3(): Promise<void> {
   await button('What if…').click()
   await button('Crash').click()
   await page.getByRole('menuitem', { name: 'Crash S3' }).click()
-  await expect.element(sentence).toHaveTextContent(/^S3 crashes/u)
+  await expect.element(sentence).toMatchTextContent(/^S3 crashes/u)
 }
 
 describe('the sandbox runs on', () => {
@@ -59,7 +59,7 @@ describe('the sandbox runs on', () => {
     else await userEvent.keyboard('p')
     await sandboxLink.click()
 
-    await expect.element(page.getByTestId('playback')).toHaveTextContent(/^Live$/u)
+    await expect.element(page.getByTestId('playback')).toMatchTextContent(/^Live$/u)
     expect(sandbox.state()).toMatchObject({ own: live, shown: live })
     await raft.until(({ speed }) => speed > 0)
     expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
@@ -108,7 +108,7 @@ describe('the sandbox runs on', () => {
     await sandbox.goTo(left.length, left.id)
     await showsValue('2')
     await button('Back to my run').click()
-    await expect.element(page.getByTestId('playback')).toHaveTextContent(/^Live$/u)
+    await expect.element(page.getByTestId('playback')).toMatchTextContent(/^Live$/u)
     expect(await raft.get('x')).toMatchObject({ reply: { value: '1' } })
   })
 })

@@ -51,8 +51,7 @@ function Flow() {
       onTouchStartCapture={leaveToPage}
       nodesDraggable={false}
       nodeDragThreshold={clickDistance}
-      nodeClickDistance={clickDistance}
-      paneClickDistance={clickDistance}
+      paneDragThreshold={clickDistance}
       // Three servers take both lower corners.
       attributionPosition={layout.servers.size === 3 ? 'top-left' : 'bottom-right'}
       minZoom={1}

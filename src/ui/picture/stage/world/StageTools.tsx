@@ -1,4 +1,4 @@
-import { useReactFlow, useStore } from '@xyflow/react'
+import { useReactFlow, useViewportStore } from '@xyflow/react'
 import { useEffect, type ComponentProps } from 'react'
 
 import { Icon } from '../../../parts/Icon'
@@ -13,11 +13,13 @@ import styles from './StageTools.module.css'
 export function StageTools() {
   const { viewStore } = useStores()
   const { zoomTo, getZoom, setViewport } = useReactFlow()
-  const isZoomed = useStore(({ transform: [, , zoom] }) => zoom > 1)
+  const isZoomed = useViewportStore(({ transform: [, , zoom] }) => zoom > 1)
   const isMoved = useFrameStore(viewStore, ({ moved }) => Object.keys(moved).length > 0)
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   // While the stage is resized, React Flow centres it in the old size and leaves it there.
-  const isShifted = useStore(({ transform: [x, y, zoom] }) => zoom === 1 && (x !== 0 || y !== 0))
+  const isShifted = useViewportStore(
+    ({ transform: [x, y, zoom] }) => zoom === 1 && (x !== 0 || y !== 0),
+  )
   useEffect(() => {
     if (isShifted) void setViewport({ x: 0, y: 0, zoom: 1 })
   }, [isShifted, setViewport])

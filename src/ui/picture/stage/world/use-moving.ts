@@ -1,4 +1,4 @@
-import type { Node, NodeChange } from '@xyflow/react'
+import type { Node, NodeChangeset } from '@xyflow/react'
 import { useState, type KeyboardEvent } from 'react'
 
 import { serverId, type ServerId } from '../../../../core/raft/index'
@@ -41,7 +41,7 @@ export function useMoving() {
   return {
     sides: drag === null || joined === null ? sides : withServerOn(sides, drag.server, joined),
     handlers: {
-      onNodesChange(changes: readonly NodeChange[]) {
+      onNodesChange(changes: NodeChangeset) {
         for (const change of changes) {
           if (change.type === 'position' && change.position !== undefined)
             moveTo(change.id, middleOf(change.position))
