@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 // Property tests try the same cases in every run, unless another seed is asked for.
 const seed = Number(process.env['PROPERTY_SEED'] ?? 1)

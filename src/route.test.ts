@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import {
@@ -144,8 +144,8 @@ const anyPage = fc.oneof(
   }),
 )
 
-it('the address of a page opens that page', () => {
-  fc.assert(
+it('the address of a page opens that page', async () => {
+  await fc.assert(
     fc.property(anyPage, (page) => {
       expect(parseRoute(formatRoute(page))).toEqual(page)
     }),

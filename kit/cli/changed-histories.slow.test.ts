@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { decodeText } from '../../src/runtime/adapters/decode-text'
@@ -146,9 +146,9 @@ describe.each(formats)('a history in $name', (format) => {
   it.each([
     { isWrong: false, right: 'linearizable', never: 'illegal' },
     { isWrong: true, right: 'illegal', never: 'linearizable' },
-  ])('that is $right is never $never after a change', ({ isWrong, right, never }) => {
+  ])('that is $right is never $never after a change', async ({ isWrong, right, never }) => {
     const seen = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(2), { maxLength: 4 }), anyChange, (keys, change) => {
         const rows = format.rowsOf(callsOf(keys, isWrong))
         expect(verdictOn(rows.map((row) => format.print(row)).join('\n'))).toBe(right)

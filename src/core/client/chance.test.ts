@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { decodeCommand } from '../kv/command'
@@ -99,8 +99,8 @@ const answerTo = (from: ServerId, serial: number, outcome: ClientOutcome): Clien
 })
 
 describe('whatever is answered, lost or repeated', () => {
-  it('each operation settles once, says the same each time, and lowest never passes what is unsettled', () => {
-    fc.assert(
+  it('each operation settles once, says the same each time, and lowest never passes what is unsettled', async () => {
+    await fc.assert(
       fc.property(moves, fc.nat(), (list, seed) => {
         const { asked, submitted, settled, pending, take } = watched(seed)
         let ms = 0

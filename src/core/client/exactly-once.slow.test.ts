@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { get } from '../lib/persistent-map'
@@ -93,8 +93,8 @@ function story(seed: number, maxSessions: number) {
   return { results, textOf: (word: string) => get(server.store.values, word.slice(1, 8)) ?? '' }
 }
 
-it('a command is executed once, however sessions come and go (thesis §6.3)', () => {
-  fc.assert(
+it('a command is executed once, however sessions come and go (thesis §6.3)', async () => {
+  await fc.assert(
     fc.property(fc.integer(), fc.integer({ min: 1, max: 3 }), (seed, maxSessions) => {
       const { results, textOf } = story(seed, maxSessions)
       for (const [word, result] of results) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { decodeCommand, encodeCommand } from './command'
@@ -14,8 +14,8 @@ describe('a command in the log', () => {
     expect(encodeCommand({ type: 'register', ...register })).toBe('["C1.k3f9",0,0,"register",512]')
   })
 
-  it('survives the way into the log and back', () => {
-    fc.assert(
+  it('survives the way into the log and back', async () => {
+    await fc.assert(
       fc.property(anyCommand, (command) => {
         expect(decodeCommand(encodeCommand(command))).toEqual(command)
       }),
@@ -68,8 +68,8 @@ describe('a command in the log', () => {
     expect(decodeCommand(text)).toBeNull()
   })
 
-  it('is never a reason to throw', () => {
-    fc.assert(
+  it('is never a reason to throw', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         expect(() => decodeCommand(text)).not.toThrow()
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { digest } from '../lib/digest'
@@ -37,8 +37,8 @@ describe('a store as text', () => {
     expect(print(stored)).toBe(text)
   })
 
-  it('survives the way into a snapshot and back, down to its digest', () => {
-    fc.assert(
+  it('survives the way into a snapshot and back, down to its digest', async () => {
+    await fc.assert(
       fc.property(anyStore, (store) => {
         const restored = parseStore(print(store))
         expect(restored).toEqual(store)
@@ -47,8 +47,8 @@ describe('a store as text', () => {
     )
   })
 
-  it('goes on as the store would that it was taken from', () => {
-    fc.assert(
+  it('goes on as the store would that it was taken from', async () => {
+    await fc.assert(
       fc.property(anyStore, fc.array(anyCommand, { maxLength: 10 }), (before, commands) => {
         let store = before
         let restored = parseStore(print(before)) ?? emptyStore()
@@ -63,9 +63,9 @@ describe('a store as text', () => {
     )
   })
 
-  it('is one for equal stores, in whatever order their keys came', () => {
+  it('is one for equal stores, in whatever order their keys came', async () => {
     const keys = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 3 }), { maxLength: 30 })
-    fc.assert(
+    await fc.assert(
       fc.property(keys, (order) => {
         const there = print(order.reduce(put, emptyStore()))
         expect(print(order.toReversed().reduce(put, emptyStore()))).toBe(there)
@@ -124,8 +124,8 @@ describe('a store as text', () => {
     expect(decode(bad)).toBeNull()
   }) // prettier-ignore
 
-  it('is refused if its end is missing', () => {
-    fc.assert(
+  it('is refused if its end is missing', async () => {
+    await fc.assert(
       fc.property(anyStore, fc.nat(), (store, at) => {
         const whole = print(store)
         expect(decode(whole.slice(0, at % whole.length))).toBeNull()
@@ -133,7 +133,7 @@ describe('a store as text', () => {
     )
   })
 
-  it('is never a reason to throw, nor read as what it is not', () => {
+  it('is never a reason to throw, nor read as what it is not', async () => {
     const damaged = fc
       .record({ store: anyStore, at: fc.nat(), sign: fc.string({ minLength: 1, maxLength: 1 }) })
       .map(({ store, at, sign }) => {
@@ -144,7 +144,7 @@ describe('a store as text', () => {
     const shaped = fc
       .record({ values: fc.jsonValue(), sessions: fc.jsonValue() })
       .map(({ values, sessions }) => holding(values, sessions))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json(), shaped, damaged), (any) => {
         const store = decode(any)
         if (store !== null) expect(print(store)).toBe(any)
@@ -159,7 +159,7 @@ describe('a store and its text', () => {
     expect(decodeStore(encodeStore(stored))).toBe(stored)
   })
 
-  it('share long values, and the text is that of JSON.stringify', () => {
+  it('share long values, and the text is that of JSON.stringify', async () => {
     const anyEnd = fc.oneof(
       fc.constantFrom('', '"', '\\', '\n', '\ud800', '😀', '{"":0}'),
       fc.string(),
@@ -175,7 +175,7 @@ describe('a store and its text', () => {
       expect(chunks.join('')).toBe(json)
       expect(chunks).toContain(plain)
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
   it('find each other where the text came first', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { digest } from '../lib/digest'
@@ -125,8 +125,8 @@ describe('a store whose commands are not executed once', () => {
 })
 
 describe('the store', () => {
-  it('does what plain Maps do that execute each request of a session once', () => {
-    fc.assert(
+  it('does what plain Maps do that execute each request of a session once', async () => {
+    await fc.assert(
       fc.property(fc.array(anyCommand, { maxLength: 60 }), (commands) => {
         const model = createModel()
         let store = emptyStore()
@@ -142,8 +142,8 @@ describe('the store', () => {
     )
   })
 
-  it('has one digest for one content, however it came about and wherever it was copied', () => {
-    fc.assert(
+  it('has one digest for one content, however it came about and wherever it was copied', async () => {
+    await fc.assert(
       fc.property(anyStore, (store) => {
         expect(digest(structuredClone(store))).toBe(digest(store))
         for (const [, session] of entries(store.sessions)) {

@@ -8,9 +8,9 @@ import { append, emptyList, truncate } from './persistent-list'
 const fresh = (count: number) => Array.from({ length: count }, (_, i) => ({ i }))
 
 describe('commonPrefix', () => {
-  it('is where a list was cut and continued differently, whatever its depth', () => {
+  it('is where a list was cut and continued differently, whatever its depth', async () => {
     const lengths = fc.nat({ max: 3000 })
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, lengths, lengths, (size, kept, added) => {
         const before = append(emptyList<object>(), fresh(size))
         const after = append(truncate(before, kept), fresh(added))

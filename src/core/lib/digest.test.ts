@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { combine, digest, digestText } from './digest'
@@ -33,8 +33,8 @@ describe('digest', () => {
     expect(() => digest(value)).toThrow('digest')
   })
 
-  it('is the same for a structured clone, and an unsigned 32-bit number', () => {
-    fc.assert(
+  it('is the same for a structured clone, and an unsigned 32-bit number', async () => {
+    await fc.assert(
       fc.property(fc.anything({ withNullPrototype: false }), (value) => {
         const hash = digest(value)
         expect(digest(structuredClone(value))).toBe(hash)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { digest } from './digest'
@@ -14,7 +14,7 @@ const size = fc.oneof(
 )
 
 describe('a list', () => {
-  it('holds what an array would, after any appends and truncations', () => {
+  it('holds what an array would, after any appends and truncations', async () => {
     const change = fc.oneof(
       fc.record({ type: fc.constant('append' as const), count: size }),
       fc.record({
@@ -22,7 +22,7 @@ describe('a list', () => {
         share: fc.double({ min: 0, max: 1, noNaN: true }),
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 8 }), (changes) => {
         let list = emptyList<number>()
         let model: number[] = []
@@ -52,10 +52,10 @@ describe('a list', () => {
     expect(at(list, count)).toBeUndefined()
   })
 
-  it('slices as an array does', () => {
+  it('slices as an array does', async () => {
     const items = range(1100)
     const list = listOf(items)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1200), fc.nat(1200), (start, end) => {
         expect(slice(list, start, end)).toEqual(items.slice(start, Math.max(start, end)))
       }),
@@ -68,8 +68,8 @@ describe('a list', () => {
     expect(one).toEqual(listOf(range(1100)))
   })
 
-  it('is the same list after a structured clone', () => {
-    fc.assert(
+  it('is the same list after a structured clone', async () => {
+    await fc.assert(
       fc.property(size, size, (count, more) => {
         const list = listOf(range(count))
         const clone = structuredClone(list)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { digestText } from './digest'
@@ -23,8 +23,8 @@ const mapOf = (pairs: Iterable<readonly [string, number]>): PersistentMap<number
 }
 
 describe('a map', () => {
-  it('holds what a Map would, and its tree depends on its content alone', () => {
-    fc.assert(
+  it('holds what a Map would, and its tree depends on its content alone', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 120 }), (changes) => {
         let map = emptyMap<number>()
         const model = new Map<string, number>()

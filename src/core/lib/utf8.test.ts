@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { fitsUtf8, utf8Length } from './utf8'
 
-it('counts what an encoder makes of any text, halves of pairs included', () => {
-  fc.assert(
+it('counts what an encoder makes of any text, halves of pairs included', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.nat(3), (text, cutAt) => {
       const cut = text.slice(cutAt)
       const bytes = new TextEncoder().encode(cut).length

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import {
@@ -141,8 +141,8 @@ const anyChanges = fc.array(
 )
 
 describe('laws of changes', () => {
-  it('keep the promises of a configuration', () => {
-    fc.assert(
+  it('keep the promises of a configuration', async () => {
+    await fc.assert(
       fc.property(anyPlain, anyChanges, fc.boolean(), (before, changes, autoLeave) => {
         const entered = enterJoint(before, changes, autoLeave)
         if (entered.type === 'ok') {
@@ -157,8 +157,8 @@ describe('laws of changes', () => {
     )
   })
 
-  it('a simple change is where joint consensus with the same changes ends', () => {
-    fc.assert(
+  it('a simple change is where joint consensus with the same changes ends', async () => {
+    await fc.assert(
       fc.property(anyPlain, anyChanges, (before, changes) => {
         const simple = simpleChange(before, changes)
         if (simple.type === 'refused') return
@@ -168,9 +168,9 @@ describe('laws of changes', () => {
     )
   })
 
-  it('quorums before and after a simple change meet (thesis §4.1)', () => {
+  it('quorums before and after a simple change meet (thesis §4.1)', async () => {
     const sides = fc.array(fc.boolean(), { minLength: 6, maxLength: 6 })
-    fc.assert(
+    await fc.assert(
       fc.property(anyPlain, anyChanges, sides, (before, changes, isFirst) => {
         const simple = simpleChange(before, changes)
         if (simple.type === 'refused') return
@@ -185,8 +185,8 @@ describe('laws of changes', () => {
     )
   })
 
-  it('the changes between lead to what was wanted, through joint consensus', () => {
-    fc.assert(
+  it('the changes between lead to what was wanted, through joint consensus', async () => {
+    await fc.assert(
       fc.property(anyPlain, anyPlain, (before, wanted) => {
         const changes = changesBetween(before, wanted.voters, wanted.learners)
         const entered = changed(enterJoint(before, changes, true))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { configurationOf } from './configuration'
@@ -121,8 +121,8 @@ describe('a candidate', () => {
     expect(step(candidate, electionTimeout).node).toMatchObject({ currentTerm: 3, votedFor: s1 })
   })
 
-  it('takes a majority and no fewer, whatever the size of the cluster', () => {
-    fc.assert(
+  it('takes a majority and no fewer, whatever the size of the cluster', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.nat(4), (voters, granted) => {
         const before = step(nodeOf({ voters }), electionTimeout).node
         const votes = ids

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import {
@@ -90,8 +90,8 @@ function decisions(
 }
 
 describe('laws of quorums', () => {
-  it('a configuration joint with itself decides as it does alone', () => {
-    fc.assert(
+  it('a configuration joint with itself decides as it does alone', async () => {
+    await fc.assert(
       fc.property(anyServers, anyVotes, anyIndexes, (voters, votes, indexes) => {
         const alone = decisions(configurationOf(voters), votes, indexes)
         expect(decisions(halves(voters, voters), votes, indexes)).toEqual(alone)
@@ -99,8 +99,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('an empty half agrees to whatever the other decides, whichever of the two it is', () => {
-    fc.assert(
+  it('an empty half agrees to whatever the other decides, whichever of the two it is', async () => {
+    await fc.assert(
       fc.property(anyServers, anyVotes, anyIndexes, (voters, votes, indexes) => {
         const alone = decisions(configurationOf(voters), votes, indexes)
         expect(decisions(halves(voters, []), votes, indexes)).toEqual(alone)
@@ -109,8 +109,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('the halves may change places', () => {
-    fc.assert(
+  it('the halves may change places', async () => {
+    await fc.assert(
       fc.property(anyServers, anyServers, anyVotes, anyIndexes, (a, b, votes, indexes) => {
         const turned = decisions(halves(b, a), votes, indexes)
         expect(decisions(halves(a, b), votes, indexes)).toEqual(turned)
@@ -118,8 +118,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('who is below what is committed may fall further, and it stays committed', () => {
-    fc.assert(
+  it('who is below what is committed may fall further, and it stays committed', async () => {
+    await fc.assert(
       fc.property(anyHalves, anyIndexes, fc.nat(9), (configuration, indexes, lower) => {
         const committed = committedIndex(configuration, reached(indexes))
         for (const id of votersOf(configuration)) {
@@ -132,8 +132,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('an index is committed if and only if those that have reached it are a quorum', () => {
-    fc.assert(
+  it('an index is committed if and only if those that have reached it are a quorum', async () => {
+    await fc.assert(
       fc.property(anyHalves, anyIndexes, fc.integer({ min: 1, max: 9 }), (conf, indexes, index) => {
         const isReached = hasQuorum(conf, (id) => reached(indexes)(id) >= index)
         expect(committedIndex(conf, reached(indexes)) >= index).toBe(isReached)
@@ -141,8 +141,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('an election is won by a quorum of votes, and lost when no quorum is left to vote', () => {
-    fc.assert(
+  it('an election is won by a quorum of votes, and lost when no quorum is left to vote', async () => {
+    await fc.assert(
       fc.property(anyHalves, anyVotes, (configuration, votes) => {
         const isWon = hasQuorum(configuration, (id) => votes[id] === true)
         const isLost = !hasQuorum(configuration, (id) => votes[id] !== false)
@@ -152,8 +152,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('any two quorums of one configuration meet (§5.2)', () => {
-    fc.assert(
+  it('any two quorums of one configuration meet (§5.2)', async () => {
+    await fc.assert(
       fc.property(anyHalves, strangers, (configuration, { first, second }) => {
         const areBoth =
           hasQuorum(configuration, among(first)) && hasQuorum(configuration, among(second))
@@ -163,9 +163,9 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('any quorum of a joint configuration meets any quorum of either half (§6)', () => {
+  it('any quorum of a joint configuration meets any quorum of either half (§6)', async () => {
     const joint = anyHalves.filter(isJoint)
-    fc.assert(
+    await fc.assert(
       fc.property(joint, strangers, (configuration, { first, second }) => {
         if (!hasQuorum(configuration, among(first))) return
         for (const half of [configuration.voters, configuration.outgoing])
@@ -175,8 +175,8 @@ describe('laws of quorums', () => {
     )
   })
 
-  it('learners are counted in no quorum (thesis §4.2.1)', () => {
-    fc.assert(
+  it('learners are counted in no quorum (thesis §4.2.1)', async () => {
+    await fc.assert(
       fc.property(anyHalves, anyVotes, anyIndexes, (configuration, votes, indexes) => {
         const learners = servers.filter((id) => !votersOf(configuration).includes(id))
         const learning = { ...configuration, learners }

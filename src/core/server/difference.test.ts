@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { append, truncate } from '../lib/persistent-list'
@@ -63,8 +63,8 @@ function changed(node: RaftNode, edit: Edit): RaftNode {
 }
 
 describe('the difference that must be durable', () => {
-  it('makes the disk before a step the disk after it, whatever the step did', () => {
-    fc.assert(
+  it('makes the disk before a step the disk after it, whatever the step did', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEdit), (edits) => {
         let node = nodeWith({})
         let disk = diskAfter(null, difference(nodeWith({ currentTerm: term(0) }), node))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { fromMs } from '../raft/index'
@@ -27,8 +27,8 @@ const shareOf = <T>(all: readonly T[], is: (one: T) => boolean) =>
   all.filter(is).length / all.length
 
 describe('the fate of a message', () => {
-  it('is the same for whoever asks, in whatever order', () => {
-    fc.assert(
+  it('is the same for whoever asks, in whatever order', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.nat(1e6), fc.nat(100), anyRule, (seed, n, k, drawn) => {
         const first = copyDelays(seed, 'S1.2', n, k, drawn)
         copyDelays(seed + 1, 'S2.1', n + 1, k, drawn)
@@ -37,8 +37,8 @@ describe('the fate of a message', () => {
     )
   })
 
-  it('never takes less than the shortest delay or more than the longest', () => {
-    fc.assert(
+  it('never takes less than the shortest delay or more than the longest', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.nat(1e6), fc.nat(100), anyRule, (seed, n, k, drawn) => {
         for (const delay of copyDelays(seed, 'S1.1', n, k, drawn)) {
           expect(Number.isInteger(delay)).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { micros } from '../raft/index'
@@ -25,8 +25,8 @@ describe("a server's own clock", () => {
     .tuple(fc.nat(1e9), fc.nat(1e9), fc.integer({ min: 100, max: 10_000 }))
     .map(([since, own, rate]) => clockOf(since, own, rate))
 
-  it('has reached a deadline at the moment it says, and not a microsecond before', () => {
-    fc.assert(
+  it('has reached a deadline at the moment it says, and not a microsecond before', async () => {
+    await fc.assert(
       fc.property(anyClock, fc.nat(1e9), (clock, ahead) => {
         const deadline = micros(clock.own + ahead)
         const at = worldTime(clock, deadline)
@@ -36,8 +36,8 @@ describe("a server's own clock", () => {
     )
   })
 
-  it('never goes back', () => {
-    fc.assert(
+  it('never goes back', async () => {
+    await fc.assert(
       fc.property(anyClock, fc.nat(1e9), fc.nat(1e6), (clock, passed, more) => {
         const earlier = ownTime(clock, micros(clock.since + passed))
         const later = ownTime(clock, micros(clock.since + passed + more))

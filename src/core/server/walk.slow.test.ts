@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { encodeStore } from '../kv/snapshot'
@@ -138,9 +138,9 @@ function walk(
 const isOurs = (kind: string) => ['propose', 'read', 'compact', 'heartbeat', 'wake'].includes(kind)
 
 describe('whatever comes to a server', () => {
-  it('the writes it issued, one after the other, make its disk', () => {
+  it('the writes it issued, one after the other, make its disk', async () => {
     const reached = { compacted: 0, installed: 0, led: 0, truncated: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(walks, (batches) => {
         let disk: Disk | null = null
         walk(batches, (before, _, __, { server, write, decisions }) => {
@@ -159,8 +159,8 @@ describe('whatever comes to a server', () => {
     for (const times of Object.values(reached)) expect(times).toBeGreaterThan(10)
   })
 
-  it('a copy of it is the same server, and takes the same step', () => {
-    fc.assert(
+  it('a copy of it is the same server, and takes the same step', async () => {
+    await fc.assert(
       fc.property(walks, (batches) => {
         walk(batches, (before, now, inputs, after) => {
           const copy = structuredClone(before)

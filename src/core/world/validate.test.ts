@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { newClient, defaultClientOptions } from '../client/client'
@@ -373,7 +373,7 @@ describe('a request that is wrong', () => {
     )
   })
 
-  it('never throws, and is refused in one sentence that is not long', () => {
+  it('never throws, and is refused in one sentence that is not long', async () => {
     const anyType = fc.oneof(fc.constantFrom(...each.map(({ type }) => type)), fc.string())
     const anyFields = fc.dictionary(
       fc.constantFrom('key', 'value', 'server', 'from', 'to', 'groups', 'rule', 'which', 'options'),
@@ -384,7 +384,7 @@ describe('a request that is wrong', () => {
       fc.tuple(anyType, anyFields).map(([type, fields]) => ({ ...fields, type })),
       fc.tuple(fc.constantFrom(...each), anyFields).map(([one, fields]) => ({ ...one, ...fields })),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(junk, (asked) => {
         const checked = checkRequest(asked, world)
         if (checked.type === 'ok') return

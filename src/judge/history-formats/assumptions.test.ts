@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { CannotJudge } from '../../core/lib/cannot-judge'
@@ -174,10 +174,10 @@ const formats: Readonly<Record<string, typeof own>> = {
 
 it.each(Object.entries(formats))(
   'a correct history in %s that lost any lines is never accused without an assumption',
-  (_, print) => {
+  async (_, print) => {
     const anyTurns = fc.array(fc.tuple(fc.nat(2), fc.boolean()), { minLength: 12, maxLength: 20 })
     let unexplained = 0
-    fc.assert(
+    await fc.assert(
       fc.property(anyTurns, fc.array(fc.nat(19)), fc.boolean(), (turns, lost, isWholeCall) => {
         const rows = correctRows(turns)
         const lines = rows.map(print)

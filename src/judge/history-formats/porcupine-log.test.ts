@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { kindOfInput } from '../input-kind'
@@ -13,13 +13,13 @@ const done = (f: string, key: string, value: string) =>
     )
     .join('')
 
-it('reads any keys and values of a key-value log', () => {
+it('reads any keys and values of a key-value log', async () => {
   const write = fc.record({
     type: fc.constantFrom('put', 'append'),
     key: fc.string(),
     value: fc.string(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(write, { minLength: 1 }), (writes) => {
       const text = writes.map(({ type, key, value }) => done(type, key, value)).join('')
       expect(kindOfInput(text)).toBe('history')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import type { History } from '../linearizability/history'
@@ -60,8 +60,8 @@ const anyLines = fc
   )
 
 describe('a Jepsen history', () => {
-  it.each(Object.entries(writers))('is the same as %s', (_, write) => {
-    fc.assert(
+  it.each(Object.entries(writers))('is the same as %s', async (_, write) => {
+    await fc.assert(
       fc.property(anyLines, (lines) => {
         const history = readHistory(write(lines))
         expect(withoutPlaces(history)).toEqual(withoutPlaces(readHistory(maps(...lines))))
@@ -73,8 +73,8 @@ describe('a Jepsen history', () => {
     )
   })
 
-  it('is refused with a line wherever its list is cut off', () => {
-    fc.assert(
+  it('is refused with a line wherever its list is cut off', async () => {
+    await fc.assert(
       fc.property(anyLines, fc.nat(), (lines, n) => {
         const text = `[${maps(...lines)}`
         expect(() => readHistory(text.slice(0, 1 + (n % text.length)))).toThrow(/^Line \d+: /)
@@ -152,8 +152,8 @@ describe('a history in our own format', () => {
     ['small numbers', ''],
     ['nanoseconds', '17900000000000000'],
     ['fractions of seconds', '1790000000.0000000'],
-  ])('keeps its verdict with times in %s', (_, prefix) => {
-    fc.assert(
+  ])('keeps its verdict with times in %s', async (_, prefix) => {
+    await fc.assert(
       fc.property(anySmallHistory, (history) => {
         const text = JSON.stringify(history.operations).replaceAll(
           /(?<=[Aa]t":)\d+/g,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { executeOn } from '../../core/kv/execute'
@@ -37,9 +37,9 @@ function canExplain(value: string | null, left: Operations, required: Operations
   })
 }
 
-it('names answers that contradict each other whatever the other operations did', () => {
+it('names answers that contradict each other whatever the other operations did', async () => {
   let withSeveral = 0
-  fc.assert(
+  await fc.assert(
     fc.property(anyHistory, (history) => {
       const { verdict, contradiction, operations } = explainHistory(history)
       const named = contradiction.flatMap((i) => operations[i] ?? [])
@@ -55,8 +55,8 @@ it('names answers that contradict each other whatever the other operations did',
   expect(withSeveral).toBeGreaterThan(20)
 })
 
-it('gives orders that keep real time and yield every answer', () => {
-  fc.assert(
+it('gives orders that keep real time and yield every answer', async () => {
+  await fc.assert(
     fc.property(fc.oneof(anyHistory, anyTrueHistory), (history) => {
       const { orders, operations } = explainHistory(history)
       for (const indexes of orders) {

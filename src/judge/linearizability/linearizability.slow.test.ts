@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { execute } from '../../core/kv/execute'
@@ -244,8 +244,8 @@ describe('what was not answered need not be put in every order', () => {
 })
 
 describe('laws', () => {
-  it('whatever a single store did can be explained', () => {
-    fc.assert(
+  it('whatever a single store did can be explained', async () => {
+    await fc.assert(
       fc.property(anyTrueHistory, (history) => {
         expect(checkLinearizability(history)).toEqual({ type: 'linearizable' })
       }),
@@ -253,8 +253,8 @@ describe('laws', () => {
     )
   })
 
-  it('a value that nobody wrote cannot', () => {
-    fc.assert(
+  it('a value that nobody wrote cannot', async () => {
+    await fc.assert(
       fc.property(anyTrueHistory, fc.nat(), (history, n) => {
         const { operations } = history
         const reads = operations.filter(
@@ -274,9 +274,9 @@ describe('laws', () => {
   it.each([
     { what: 'all kinds of operations', any: anySmallHistory },
     { what: 'a text that is only added to', any: anySmallText },
-  ])('the verdict is that of trying all orders: $what', ({ any }) => {
+  ])('the verdict is that of trying all orders: $what', async ({ any }) => {
     const verdicts = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(any, (history) => {
         const { type } = checkLinearizability(history)
         verdicts.add(type)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { readHistory } from '../history-formats/read-history'
@@ -141,9 +141,9 @@ function claimsAbout(
   }
 }
 
-it('says only what is true of random histories', () => {
+it('says only what is true of random histories', async () => {
   const said = new Set<string>()
-  for (const all of fc.sample(anyCalls, { seed: 1, numRuns: 1500 })) {
+  for (const all of await fc.sample(anyCalls, { seed: 1, numRuns: 1500 })) {
     const explained = explain(textOf(all))
     const sentence = sentenceWithAdvice(explained, 'commandLine')
     const callAt = (line?: string) => all.find(({ from, to }) => [from, to].includes(Number(line)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { anyActs, type Act } from '../testing/any-act'
@@ -23,7 +23,7 @@ async function walk(acts: readonly Act[]): Promise<void> {
 const isDone: readonly Act['type'][] = ['ask', 'step', 'deliver', 'move', 'client']
 
 it('whatever somebody does, every moment is what was recorded', async () => {
-  await fc.assert(fc.asyncProperty(anyActs, walk), {
+  await fc.assert(fc.property(anyActs, walk), {
     numRuns: 40,
     seed: 1,
   })

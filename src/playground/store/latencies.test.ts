@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { noLatencies, quantile, withLatency } from './latencies'
@@ -16,10 +16,10 @@ describe('latencies', () => {
     expect(latencies).toMatchObject({ count: 3, longest: 12_345 })
   })
 
-  it('has quantiles that are right to within a tenth', () => {
+  it('has quantiles that are right to within a tenth', async () => {
     const durations = fc.array(fc.integer({ min: 1, max: 100_000_000 }), { minLength: 1 })
     const shares = fc.constantFrom(0.5, 0.9, 0.99, 1)
-    fc.assert(
+    await fc.assert(
       fc.property(durations, shares, (micros, share) => {
         const latencies = micros.reduce((before, each) => withLatency(before, each), noLatencies)
         const sorted = micros.toSorted((a, b) => a - b)

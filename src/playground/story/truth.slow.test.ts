@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { searchSize } from '../../core/lib/testing/search-size'
@@ -198,10 +198,13 @@ it.each([2, 4, 6, 8])(
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5']
 const directions = servers.flatMap((a) => servers.filter((b) => b !== a).map((b) => `${a}>${b}`))
-const drawnCuts = fc.sample(fc.shuffledSubarray(directions, { minLength: 2, maxLength: 14 }), {
-  seed: 1,
-  numRuns: 30 * rounds,
-})
+const drawnCuts = await fc.sample(
+  fc.shuffledSubarray(directions, { minLength: 2, maxLength: 14 }),
+  {
+    seed: 1,
+    numRuns: 30 * rounds,
+  },
+)
 
 it.each(drawnCuts.map((cuts) => [cuts.join(' '), cuts] as const))(
   'the story of the one-way cuts %s says nothing false',
@@ -281,7 +284,7 @@ const anyRequest: fc.Arbitrary<Request> = fc.oneof(
 it('the stories of runs with slow, full and held disks say nothing false', async () => {
   const anyRun = fc.array(anyRequest, { minLength: 200, maxLength: 200 })
   const said: string[] = []
-  for (const requests of fc.sample(anyRun, { seed: 1, numRuns: 20 * rounds })) {
+  for (const requests of await fc.sample(anyRun, { seed: 1, numRuns: 20 * rounds })) {
     const cluster = openDebugger(openSimulatedCluster(plainHeader))
     for (const request of requests)
       await cluster.request(request).catch((error: unknown) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { pack, packedPieces, unpack } from './compress'
@@ -11,7 +11,7 @@ export function describeCompression(platform: string): void {
   describe(`text in a link, packed by ${platform}`, () => {
     it('comes back, whatever it was', async () => {
       await fc.assert(
-        fc.asyncProperty(fc.uint8Array({ maxLength: 3000 }), async (bytes) => {
+        fc.property(fc.uint8Array({ maxLength: 3000 }), async (bytes) => {
           const given = Uint8Array.from(bytes)
           const text = await pack(given)
           expect(text).toMatch(/^[\w-]*$/)
@@ -22,7 +22,7 @@ export function describeCompression(platform: string): void {
     })
 
     it('marks its own end, in every kind of block', async () => {
-      const noise = Uint8Array.from(fc.sample(fc.nat(255), { seed: 1, numRuns: 70_000 }))
+      const noise = Uint8Array.from(await fc.sample(fc.nat(255), { seed: 1, numRuns: 70_000 }))
       const short = new TextEncoder().encode('abc abc abc')
       for (const bytes of [new Uint8Array(), short, numbers, noise, new Uint8Array(300_000)]) {
         const text = await pack(bytes)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { micros, serverId } from '../../core/raft/index'
@@ -72,16 +72,16 @@ describe('what is not ours', () => {
     }
   })
 
-  it('never gets in, whatever JSON it is', () => {
+  it('never gets in, whatever JSON it is', async () => {
     const property = fc.property(anyJson, (post) => {
       const { envelopes: found, malformed } = readPost(s2, post)
       expect(found).toEqual([])
       if (malformed !== null) expect(malformed).toMatch(/^[A-Z].*\.$/)
     })
-    fc.assert(property, { numRuns: 2000 })
+    await fc.assert(property, { numRuns: 2000 })
   })
 
-  it('never gets in in the place of a part of a message', () => {
+  it('never gets in in the place of a part of a message', async () => {
     const all = Array.from(envelopes.values()).flatMap((good) =>
       pathsOf(good).map((path) => ({ good, path })),
     )
@@ -90,10 +90,10 @@ describe('what is not ours', () => {
       const bad = changed(good, path, (parent, name) => Reflect.set(parent, name, value))
       if (!mayReplace(value, was, path)) expect(isIn('S2', bad)).toBe(false)
     })
-    fc.assert(property, { numRuns: 2000 })
+    await fc.assert(property, { numRuns: 2000 })
   })
 
-  it('is never more than what the text of a post says, whatever the text', () => {
+  it('is never more than what the text of a post says, whatever the text', async () => {
     const anyText = fc.oneof(
       fc.string(),
       fc.json(),
@@ -111,7 +111,7 @@ describe('what is not ours', () => {
       const unpacked = unpackPost('S2', post)
       expect(readPost(s2, unpacked).envelopes).toEqual([])
     })
-    fc.assert(property, { numRuns: 2000 })
+    await fc.assert(property, { numRuns: 2000 })
   })
 })
 

@@ -1,16 +1,16 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { copyPlainData } from './copy-data'
 
-it('copies as JSON does and within its length, or leaves it to JSON', () => {
+it('copies as JSON does and within its length, or leaves it to JSON', async () => {
   const values = fc.anything({
     withMap: true,
     withSet: true,
     withDate: true,
     withSparseArray: true,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.nat(3000), (value, maxLength) => {
       const copy = copyPlainData({ value }, maxLength)
       fc.pre(copy !== undefined)

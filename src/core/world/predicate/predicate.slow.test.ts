@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { predicateLimits, roleWords } from './predicate'
@@ -131,8 +131,8 @@ describe('whatever is written', () => {
     fc.array(fc.constantFrom(...vocabulary), { maxLength: 30 }).map((words) => words.join(' ')),
   )
 
-  it('is read, or comes to one sentence with a column of the text', () => {
-    fc.assert(
+  it('is read, or comes to one sentence with a column of the text', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         const parsed = parsePredicate(text)
         if (parsed.type === 'parsed') return
@@ -144,8 +144,8 @@ describe('whatever is written', () => {
     )
   })
 
-  it('written and read again is the same', () => {
-    fc.assert(
+  it('written and read again is the same', async () => {
+    await fc.assert(
       fc.property(anyPredicate, (predicate) => {
         expect(parsePredicate(printPredicate(predicate))).toEqual({ type: 'parsed', predicate })
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 import { execute, type Values } from '../../../core/kv/execute'
 import type { Operation, OperationReply } from '../../../core/kv/operation'
@@ -37,7 +37,7 @@ export const anyTrueHistory: fc.Arbitrary<History> = fc
   .record({
     initial: fc.dictionary(fc.constantFrom('x', 'y'), fc.constantFrom('0', 'a')).map(valuesOf),
     run: fc.array(anyCircumstances, { maxLength: 40 }),
-    order: fc.infiniteStream(fc.nat()),
+    order: fc.iterator(fc.nat(), { minLength: Infinity }),
   })
   .map(({ initial, run, order }) => {
     let values = initial

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { CannotJudge } from '../../../core/lib/cannot-judge'
@@ -87,7 +87,7 @@ describe('a verdict rests only on what was read', () => {
       expect(verdictOf(run(mistake), [], false)?.finding?.rule).toBe(rule)
   })
 
-  it('a correct run is never accused, however it is written', () => {
+  it('a correct run is never accused, however it is written', async () => {
     const edits = fc.array(fc.oneof({ arbitrary: anyEdit, weight: 10 }, oneView), {
       minLength: 1,
       maxLength: 2,
@@ -95,10 +95,10 @@ describe('a verdict rests only on what was read', () => {
     const property = fc.property(edits, fc.boolean(), (drawn, omitsZero) => {
       expect(verdictOf(correct, drawn, omitsZero)?.finding ?? null).toBeNull()
     })
-    fc.assert(property, options)
+    await fc.assert(property, options)
   })
 
-  it('a correct run without any set of its lines is never accused without an assumption', () => {
+  it('a correct run without any set of its lines is never accused without an assumption', async () => {
     const withoutRe = correct.map((line) => ({ ...line, re: undefined }))
     let accused = 0
     const property = fc.property(
@@ -110,19 +110,19 @@ describe('a verdict rests only on what was read', () => {
         expect(finding.assumes).toContain('no-missing-lines')
       },
     )
-    fc.assert(property, { ...options, numRuns: 3000 })
+    await fc.assert(property, { ...options, numRuns: 3000 })
     expect(accused, 'runs in which the missing lines led to a finding').toBeGreaterThan(0)
   })
 
-  it('a numbered run that its recorder vouches for is never accused if lines are removed later', () => {
+  it('a numbered run that its recorder vouches for is never accused if lines are removed later', async () => {
     const [start, ...rest] = correct.map((line, seq) => ({ ...line, seq }))
     const property = fc.property(fc.subarray(rest), (lines) => {
       expect(verdictOf([{ ...start, complete: true }, ...lines], [], false)?.finding).toBeNull()
     })
-    fc.assert(property, options)
+    await fc.assert(property, options)
   })
 
-  it('a wrong run never passes without a word about what was left unread', () => {
+  it('a wrong run never passes without a word about what was left unread', async () => {
     const usual = caveatsOf(judgeTrace(correct.map((line) => JSON.stringify(line)).join('\n')))
     const edits = fc.array(anyEdit, { minLength: 1, maxLength: 2 })
     const property = fc.property(
@@ -135,6 +135,6 @@ describe('a verdict rests only on what was read', () => {
           expect(caveatsOf(verdict).filter((caveat) => !usual.includes(caveat))).not.toEqual([])
       },
     )
-    fc.assert(property, options)
+    await fc.assert(property, options)
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { CannotJudge } from '../../../core/lib/cannot-judge'
@@ -348,7 +348,7 @@ describe('lines', () => {
     expect(verdictLines(judgeTrace(text))[0]).toContain('\\u001b[2J\\u000a announces')
   })
 
-  it('gives a verdict or CannotJudge for any value in any field', () => {
+  it('gives a verdict or CannotJudge for any value in any field', async () => {
     const value = /(?<=:)(\d+|"\w+"|true)/g
     const places = fc.nat({ max: clean.match(value)?.length ?? 0 })
     const property = fc.property(places, fc.json(), (place, json) => {
@@ -362,6 +362,6 @@ describe('lines', () => {
         return error instanceof CannotJudge
       }
     })
-    fc.assert(property, { seed: 1, numRuns: 500 })
+    await fc.assert(property, { seed: 1, numRuns: 500 })
   })
 })

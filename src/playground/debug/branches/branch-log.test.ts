@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 
 import { defaultClientOptions } from '../../../core/client/client'
@@ -90,7 +90,7 @@ const limits = fc.record({
 describe('a branch of any length', () => {
   it('finds every event again, or says that it is not kept', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         doings,
         limits,
         fc.integer({ min: 1, max: 120 }),

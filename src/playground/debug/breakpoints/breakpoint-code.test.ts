@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
@@ -61,8 +61,8 @@ describe('a breakpoint in few signs and in words', () => {
     expect(breakpointText(breakpoint)).toBe(words)
   })
 
-  it('survives being written and read', () => {
-    fc.assert(
+  it('survives being written and read', async () => {
+    await fc.assert(
       fc.property(anyBreakpoint, (breakpoint) => {
         expect(parseBreakpointCode(breakpointCode(breakpoint))).toEqual(breakpoint)
       }),
@@ -92,8 +92,8 @@ describe('a breakpoint in few signs and in words', () => {
     expect(parseBreakpointCode(code)).toBeNull()
   })
 
-  it('of any text, what is read is written the same', () => {
-    fc.assert(
+  it('of any text, what is read is written the same', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (code) => {
         const breakpoint = parseBreakpointCode(code)
         if (breakpoint !== null) expect(breakpointCode(breakpoint)).toBe(code)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi, type MockInstance } from 'vitest'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { patiently } from '../../../core/lib/testing/patiently'
@@ -131,7 +131,7 @@ describe('a page that jumps', () => {
 
   it('stops at the earliest hit, however it jumps and whatever is told meanwhile', async () => {
     await fc.assert(
-      fc.asyncProperty(happenings, wanted, fc.nat(1500), async (all, breakpoints, first) => {
+      fc.property(happenings, wanted, fc.nat(1500), async (all, breakpoints, first) => {
         open()
         played.tell(first)
         const since = played.world().count

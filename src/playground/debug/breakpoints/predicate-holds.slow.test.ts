@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { emptyMap } from '../../../core/lib/persistent-map'
@@ -131,10 +131,10 @@ describe('what cannot be said', () => {
 })
 
 describe('any predicate, in any world', () => {
-  it('comes to an answer', () => {
+  it('comes to an answer', async () => {
     const odd: World = { ...newWorld(plainHeader), servers: {}, inFlight: emptyMap() }
     const world = fc.constantFrom(odd, ...worlds)
-    fc.assert(
+    await fc.assert(
       fc.property(anyPredicate, world, (predicate, at) => {
         const { holds, unknown } = evaluatePredicate(predicate, at)
         expect(typeof holds).toBe('boolean')

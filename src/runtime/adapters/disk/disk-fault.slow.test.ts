@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import {
@@ -26,7 +26,7 @@ const anyFlip = fc.record({
 const tearLast = { type: 'tearLast' } as const
 
 describe('what a disk loses is lost as the fold says', () => {
-  it('whatever was written, and one loss after another', () => {
+  it('whatever was written, and one loss after another', async () => {
     const property = fc.property(
       anyWrites,
       fc.array(anyLoss, { maxLength: 3 }),
@@ -37,10 +37,10 @@ describe('what a disk loses is lost as the fold says', () => {
         expect(found(faultRecords(recordsAfter(story), fault))).toEqual(told && plain(told))
       },
     )
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 
-  it('and goes on to hold what is written after it', () => {
+  it('and goes on to hold what is written after it', async () => {
     const property = fc.property(anyWrites, anyLoss, fc.string(), (story, fault, text) => {
       const disk = applyDiskFault(endOf(story), fault)
       if (disk === null) throw new Error('a loss is always told')
@@ -50,12 +50,12 @@ describe('what a disk loses is lost as the fold says', () => {
       const damaged = faultRecords(recordsAfter(story), fault)
       expect(found(landOn(damaged, write))).toEqual(plain(diskAfter(disk, write, serial)))
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 })
 
 describe('a disk whose last record is torn', () => {
-  it('is as before that write, but for its term and vote, or refuses where only those were written', () => {
+  it('is as before that write, but for its term and vote, or refuses where only those were written', async () => {
     const property = fc.property(anyWrites, (story) => {
       const { writes, disks } = story
       const whole = endOf(story)
@@ -70,7 +70,7 @@ describe('a disk whose last record is torn', () => {
         expect(found(torn)).toEqual(plain({ ...before, currentTerm, votedFor }))
       }
     })
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 
   it('shows nothing of a compaction that is not whole', () => {
@@ -98,13 +98,13 @@ describe('a disk whose last record is torn', () => {
 })
 
 describe('a bit that is flipped', () => {
-  it('is never read as something else', () => {
+  it('is never read as something else', async () => {
     const property = fc.property(anyWrites, anyFlip, (story, fault) => {
       const after = recover(faultRecords(recordsAfter(story), fault))
       if (after.type === 'loaded') expect(plain(after.disk)).toEqual(plain(endOf(story)))
       else expect(after.reason).toMatch(/^[A-Z].* is damaged, though it was acknowledged: .*\.$/)
     })
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 
   it.each([

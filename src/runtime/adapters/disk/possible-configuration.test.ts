@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import {
@@ -58,7 +58,7 @@ describe('a configuration from outside', () => {
     expect(isPossible(configuration)).toBe(expected)
   })
 
-  it('is possible whenever each server plays one part', () => {
-    fc.assert(fc.property(anyConfiguration, isPossible))
+  it('is possible whenever each server plays one part', async () => {
+    await fc.assert(fc.property(anyConfiguration, isPossible))
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import {
@@ -341,7 +341,7 @@ describe('a disk with a snapshot', () => {
 })
 
 describe('whatever was written', () => {
-  it('is recovered as it was after each write', () => {
+  it('is recovered as it was after each write', async () => {
     const property = fc.property(anyWrites, ({ writes, disks }) => {
       const stored = newMemoryDisk()
       for (const [i, each] of writes.entries()) {
@@ -349,10 +349,10 @@ describe('whatever was written', () => {
         expect(loaded(recordsOf(stored))).toEqual(plain(disks[i] ?? endOf({ writes, disks })))
       }
     })
-    fc.assert(property, { numRuns: 300 })
+    await fc.assert(property, { numRuns: 300 })
   })
 
-  it('is recovered as it was before a write of which only a part is there', () => {
+  it('is recovered as it was before a write of which only a part is there', async () => {
     const parts = fc.record({ snapshot: fc.boolean(), segment: fc.boolean(), isHalf: fc.boolean() })
     const property = fc.property(anyWrites, parts, ({ writes, disks }, part) => {
       const [last, before] = [writes.at(-1), disks.at(-2)]
@@ -366,10 +366,10 @@ describe('whatever was written', () => {
       if (part.segment && segment !== null) stored.segments.set(serial, some(segment))
       expect(loaded(recordsOf(stored))).toEqual(plain(before))
     })
-    fc.assert(property, { numRuns: 300 })
+    await fc.assert(property, { numRuns: 300 })
   })
 
-  it('damaged anyhow, is as it was or refused in a sentence', () => {
+  it('damaged anyhow, is as it was or refused in a sentence', async () => {
     const anyDamage = fc.record({
       record: fc.nat(20),
       place: fc.nat(),
@@ -388,10 +388,10 @@ describe('whatever was written', () => {
       const expected = isShorter ? story.disks.at(-2) : endOf(story)
       expect(plain(found.disk)).toEqual(expected && plain(expected))
     })
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 
-  it('made of any bytes at all, a disk is refused in a sentence', () => {
+  it('made of any bytes at all, a disk is refused in a sentence', async () => {
     const anyRecord = fc.record({ serial: fc.nat(9), bytes: fc.uint8Array({ maxLength: 40 }) })
     const property = fc.property(
       fc.uint8Array({ maxLength: 40 }),
@@ -402,7 +402,7 @@ describe('whatever was written', () => {
         expect(found).toMatchObject({ reason: expect.stringMatching(/^[A-Z].*\.$/) })
       },
     )
-    fc.assert(property)
+    await fc.assert(property)
   })
 })
 

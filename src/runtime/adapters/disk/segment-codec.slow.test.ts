@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { crc32 } from '../../../core/lib/crc32'
@@ -70,25 +70,25 @@ const segment: Segment = {
 }
 
 describe('what was written is read', () => {
-  it('as a segment', () => {
+  it('as a segment', async () => {
     const property = fc.property(anySegment, (value) => {
       expect(decodeSegment(encodeSegment(value))).toEqual({ type: 'ok', value })
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
-  it('as a hard state', () => {
+  it('as a hard state', async () => {
     const property = fc.property(anyHardState, (value) => {
       expect(decodeHardState(encodeHardState(value))).toEqual({ type: 'ok', value })
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
-  it('as a snapshot', () => {
+  it('as a snapshot', async () => {
     const property = fc.property(anySnapshot, (value) => {
       expect(decodeSnapshot(encodeSnapshot(value))).toEqual({ type: 'ok', value })
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
   it.each([
@@ -142,7 +142,7 @@ describe.each(records)(
       }
     })
 
-    it('with several bytes changed, or cut and filled again', () => {
+    it('with several bytes changed, or cut and filled again', async () => {
       const anyByte = fc.nat(255)
       const property = fc.property(
         fc.array(fc.tuple(fc.nat(good.length - 1), anyByte), { minLength: 1, maxLength: 6 }),
@@ -158,7 +158,7 @@ describe.each(records)(
           }
         },
       )
-      fc.assert(property, { numRuns: 1000 })
+      await fc.assert(property, { numRuns: 1000 })
     })
 
     it('cut anywhere and given a checksum that fits', () => {
@@ -167,7 +167,7 @@ describe.each(records)(
       }
     })
 
-    it('changed and given a checksum that fits: it is refused, or says what its bytes say', () => {
+    it('changed and given a checksum that fits: it is refused, or says what its bytes say', async () => {
       const content = good.subarray(0, -4)
       const property = fc.property(fc.nat(content.length - 1), fc.nat(255), (place, byte) => {
         const bad = content.slice()
@@ -175,13 +175,13 @@ describe.each(records)(
         const found = read(withChecksum(bad))
         expect(found.type === 'ok' || /^it[s]? .*[^.]$/.test(found.reason)).toBe(true)
       })
-      fc.assert(property, { numRuns: 1000 })
+      await fc.assert(property, { numRuns: 1000 })
     })
   },
 )
 
 describe('what was damaged is never read as something else', () => {
-  it('cut anywhere', () => {
+  it('cut anywhere', async () => {
     const property = fc.property(
       anySegment,
       fc.double({ min: 0, max: 1, noNaN: true }),
@@ -191,19 +191,19 @@ describe('what was damaged is never read as something else', () => {
         expect(decodeSegment(short)).toMatchObject({ type: 'damaged' })
       },
     )
-    fc.assert(property)
+    await fc.assert(property)
   })
 
-  it('made of any bytes at all', () => {
+  it('made of any bytes at all', async () => {
     const property = fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       expect(decodeSegment(bytes)).toMatchObject({ type: 'damaged' })
       expect(decodeHardState(bytes)).toMatchObject({ type: 'damaged' })
       expect(decodeSnapshot(bytes)).toMatchObject({ type: 'damaged' })
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
-  it('made of any content with a checksum that fits, without an exception', () => {
+  it('made of any content with a checksum that fits, without an exception', async () => {
     const property = fc.property(fc.uint8Array({ maxLength: 60 }), (content) => {
       for (const version of [1, 2, 3]) {
         const made = (kind: number) => withChecksum(Uint8Array.of(version, kind, ...content))
@@ -212,7 +212,7 @@ describe('what was damaged is never read as something else', () => {
         expect(['ok', 'damaged']).toContain(decodeSnapshot(made(3)).type)
       }
     })
-    fc.assert(property, { numRuns: 1000 })
+    await fc.assert(property, { numRuns: 1000 })
   })
 })
 

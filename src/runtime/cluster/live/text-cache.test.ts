@@ -1,18 +1,18 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { createCachedDecoder, createCachedEncoder } from './text-cache'
 
 const padding = 'x'.repeat(600)
 
-it('decodes every message as it was, also texts that differ only in the middle', () => {
+it('decodes every message as it was, also texts that differ only in the middle', async () => {
   const anyText = fc.constantFrom('short', ...['a', 'b', 'cc'].map((c) => padding + c + padding))
   const anyMessage = fc.array(fc.record({ value: fc.option(anyText) }))
   const property = fc.property(fc.array(anyMessage), (messages) => {
     const [encode, decode] = [createCachedEncoder(), createCachedDecoder()]
     expect(messages.map((message) => decode(structuredClone(encode(message))))).toEqual(messages)
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
 it('sends only the long texts that are new', () => {

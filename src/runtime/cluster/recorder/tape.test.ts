@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { micros } from '../../../core/raft/index'
@@ -47,7 +47,7 @@ const doings = fc.array(
 describe('a tape', () => {
   it('reads in order what was pushed, whatever is spilled or lost meanwhile', async () => {
     await fc.assert(
-      fc.asyncProperty(doings, fc.integer({ min: 1, max: 6 }), async (all, maxChunks) => {
+      fc.property(doings, fc.integer({ min: 1, max: 6 }), async (all, maxChunks) => {
         const { spill, answer } = spillOf(maxChunks)
         const tape = createTape(0, spill)
         const reads: { readonly first: number; readonly last: number; read: Promise<unknown> }[] =

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { allRules, defaultRaftOptions, fromMs } from '../../../core/raft/index'
@@ -49,8 +49,8 @@ describe('settings that were kept', () => {
     expect(readSettings(found)?.rules).toEqual({ ...allRules, oneVotePerTerm: false })
   })
 
-  it('may be anything at all', () => {
-    fc.assert(
+  it('may be anything at all', async () => {
+    await fc.assert(
       fc.property(fc.anything(), (found) => {
         const settings = readSettings(found)
         if (settings !== null) expect(optionsConflict(settings.options)).toBeNull()

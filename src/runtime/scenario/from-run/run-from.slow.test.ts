@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { searchSize } from '../../../core/lib/testing/search-size'
@@ -123,7 +123,7 @@ describe('any run with any options, written down and run', () => {
 
   it('ends as the run did', async () => {
     const anyMoves = fc.array(anyMove, { minLength: 60, maxLength: 120 })
-    const property = fc.asyncProperty(anyOptions, anyMoves, async (options, moves) => {
+    const property = fc.property(anyOptions, anyMoves, async (options, moves) => {
       const cluster = openSimulatedCluster(plainHeader)
       const run = { first: newWorld(plainHeader), steps: [] as RecordedStep[] }
       cluster.subscribe((event) => {

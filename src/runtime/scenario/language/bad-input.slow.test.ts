@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { searchSize } from '../../../core/lib/testing/search-size'
@@ -45,12 +45,12 @@ const anyLine = fc
 const anyFile = fc.constantFrom(...lessons.map(({ text }) => text))
 
 describe('whatever is given as a scenario is answered', () => {
-  it('any text', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), isAnswered))
+  it('any text', async () => {
+    await fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), isAnswered))
   })
 
-  it('any words of the language', () => {
-    fc.assert(
+  it('any words of the language', async () => {
+    await fc.assert(
       fc.property(fc.array(anyLine, { maxLength: 12 }), (lines) => {
         isAnswered(`cluster S1 S2 S3\n${lines.join('\n')}`)
       }),
@@ -58,13 +58,13 @@ describe('whatever is given as a scenario is answered', () => {
     )
   })
 
-  it('a file with some of its characters changed', () => {
+  it('a file with some of its characters changed', async () => {
     const change = fc.record({
       at: fc.nat({ max: 2000 }),
       length: fc.nat({ max: 3 }),
       by: fc.string({ unit: fc.constantFrom(...Array.from('S19=.,|>*@#~: \n\rx-')), maxLength: 3 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(anyFile, fc.array(change, { minLength: 1, maxLength: 4 }), (text, changes) => {
         isAnswered(
           changes.reduce((before, { at, length, by }) => {
@@ -77,8 +77,8 @@ describe('whatever is given as a scenario is answered', () => {
     )
   })
 
-  it('a file with lines left out, twice, or in another order', () => {
-    fc.assert(
+  it('a file with lines left out, twice, or in another order', async () => {
+    await fc.assert(
       fc.property(anyFile, fc.array(fc.nat({ max: 120 }), { maxLength: 40 }), (text, order) => {
         const lines = linesOf(text)
         isAnswered(order.map((n) => lines[n % lines.length] ?? '').join('\n'))

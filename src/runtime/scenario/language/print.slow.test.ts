@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { serverFieldNames } from '../../../core/world/predicate/state-fields'
@@ -21,8 +21,9 @@ describe('the acceptance scenarios', () => {
 })
 
 describe('a scenario as data', () => {
-  it('is any: lines of every kind come up, and expectations of every kind', () => {
-    const seen = fc.sample(anyScenario, { numRuns: 2000, seed: 1 }).flatMap(({ lines }) => lines)
+  it('is any: lines of every kind come up, and expectations of every kind', async () => {
+    const scenarios = await fc.sample(anyScenario, { numRuns: 2000, seed: 1 })
+    const seen = scenarios.flatMap(({ lines }) => lines)
     const keywords = seen.flatMap(({ statement }) =>
       statement === null ? [] : wordsOf(statement).slice(0, 1),
     )
@@ -37,8 +38,8 @@ describe('a scenario as data', () => {
     expect(new Set(expectations).size).toBe(serverFieldNames.length + 10)
   })
 
-  it('survives the way into text and back', () => {
-    fc.assert(
+  it('survives the way into text and back', async () => {
+    await fc.assert(
       fc.property(anyScenario, (scenario) => {
         expect(parseScenario(printScenario(scenario))).toEqual({ type: 'ok', scenario })
       }),
@@ -46,8 +47,8 @@ describe('a scenario as data', () => {
     )
   })
 
-  it('needs no columns: then one blank stands between words', () => {
-    fc.assert(
+  it('needs no columns: then one blank stands between words', async () => {
+    await fc.assert(
       fc.property(anyScenario, ({ lines }) => {
         const bare = { lines: lines.map((line) => ({ ...line, columns: [], comment: null })) }
         const text = printScenario(bare)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 import { anyOperationWith } from '../../../core/kv/testing/commands'
 import { logIndex, micros, type ServerId } from '../../../core/raft/index'

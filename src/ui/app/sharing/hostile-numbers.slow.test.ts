@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -46,7 +46,7 @@ describe('a number that is far too large', () => {
 
   it('anywhere in a file', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...files), fc.nat(), extreme, async (text, place, n) => {
+      fc.property(fc.constantFrom(...files), fc.nat(), extreme, async (text, place, n) => {
         await useIt(await fileWith(text, oneOf(kindsOfNumbers(JSON.parse(text)), place), n))
       }),
       { numRuns: 60 },
@@ -56,7 +56,7 @@ describe('a number that is far too large', () => {
   it('anywhere in the image of a link', async () => {
     const { header } = await imageRun()
     await fc.assert(
-      fc.asyncProperty(fc.nat(), extreme, async (place, n) => {
+      fc.property(fc.nat(), extreme, async (place, n) => {
         await useIt(await linkWith(oneOf(kindsOfNumbers(header), place), n))
       }),
       { numRuns: 60 },

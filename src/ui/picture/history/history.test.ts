@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { createRaftApi } from '../../../playground/api/window-raft'
@@ -67,8 +67,8 @@ it('opens a long history as an overview, and cuts no value into another', () => 
   expect(drawn).not.toMatch(/\d…/)
 })
 
-it('puts the points inside their bars, from left to right in the legal order', () => {
-  fc.assert(
+it('puts the points inside their bars, from left to right in the legal order', async () => {
+  await fc.assert(
     fc.property(anyTrueHistory, (history) => {
       const explained = explainHistory(history)
       const { bars } = chartOf(explained, [], 'all')

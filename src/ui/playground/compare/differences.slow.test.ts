@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { describeStep } from '../../../core/explain/sentences'
@@ -160,8 +160,8 @@ describe('what two lists have in common', () => {
     ).toBe(pairs)
   })
 
-  it('is in order, equal, and as long as can be', () => {
-    fc.assert(
+  it('is in order, equal, and as long as can be', async () => {
+    await fc.assert(
       fc.property(few, few, (a, b) => {
         const pairs = commonPairs(a, b)
         pairs.forEach(([i, j], k) => {
@@ -175,16 +175,16 @@ describe('what two lists have in common', () => {
     )
   })
 
-  it('is the same the other way round', () => {
-    fc.assert(
+  it('is the same the other way round', async () => {
+    await fc.assert(
       fc.property(few, few, (a, b) => {
         expect(commonPairs(b, a)).toEqual(commonPairs(a, b).map(([i, j]) => [j, i]))
       }),
     )
   })
 
-  it('of a list and itself is all of it', () => {
-    fc.assert(
+  it('of a list and itself is all of it', async () => {
+    await fc.assert(
       fc.property(few, (a) => {
         expect(commonPairs(a, a)).toEqual(a.map((_, i) => [i, i]))
       }),
