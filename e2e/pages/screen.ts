@@ -431,7 +431,11 @@ export class Screen {
   /** The accessibility violations that axe finds, each with its rule and element. */
   async axe(): Promise<readonly string[]> {
     // The page has no frames, so the legacy mode finds the same in a third of the time.
-    const axe = new AxeBuilder({ page: this.page }).options({ resultTypes: ['violations'] })
+    const axe = new AxeBuilder({ page: this.page }).options({
+      resultTypes: ['violations'],
+      // A server or a message is a drawing, whose name tells its shapes between its words.
+      rules: { 'label-content-name-mismatch': { enabled: false } },
+    })
     const { violations } = await axe.setLegacyMode().analyze()
     return violations.flatMap(({ id, nodes }) =>
       nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary}`),
