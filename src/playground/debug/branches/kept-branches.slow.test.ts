@@ -19,7 +19,7 @@ import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { keptRun, maxEvents, maxWholeRecords } from './branch-file'
 import { keepBranches, type BranchKeeper } from './kept-branches'
-import { maxBranches, putBranch } from './put-branch'
+import { maxBranches, putBranch } from './save-branch'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 

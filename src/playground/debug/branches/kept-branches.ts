@@ -7,8 +7,7 @@ import { saveWork } from '../../../runtime/storage/work-writer'
 import type { Branch, Debugger } from '../debugger'
 import { fileOf, textOf } from './branch-file'
 import { createNameWriter } from './name-writer'
-import { putBranch } from './put-branch'
-import { runFileOf, saveBranch, workIdOf, type OnWritten } from './save-branch'
+import { putBranch, runFileOf, saveBranch, workIdOf, type OnWritten } from './save-branch'
 import { summaryOf } from './summarize-branch'
 
 /**
@@ -102,7 +101,7 @@ export function keepBranches(
     const isSame = isJustOpened && (await hasLength(store, record))
     // Then the write only marks the branch as recent, so nothing is lost if it fails.
     if (isSame) await putBranch(store, record, file.text).then(onWritten).catch(ignoreStorageError)
-    else await saveBranch(store, { record, text: file.text, name }, onWritten)
+    else await saveBranch(store, { ...record, text: file.text }, name, onWritten)
   }
 
   return { flush, writeName, save: (id) => queue.run(() => write(id)) }

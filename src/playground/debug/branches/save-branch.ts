@@ -5,28 +5,45 @@ import type {
   KeptBranch,
 } from '../../../runtime/adapters/branches-indexeddb'
 import { saveWork } from '../../../runtime/storage/work-writer'
-import { putBranch } from './put-branch'
+import { isNamed, isPrepared } from './earlier-releases'
 
 /** Called after a branch is written, with the branches that it has displaced. */
 export type OnWritten = (deleted: readonly KeptBranch[]) => Promise<void> | void
 
-/** A recording that is ready to be stored. The `name` is only for the user, if that fails. */
-interface Recording {
-  readonly record: BranchRecord
-  readonly text: string
-  readonly name: string
+/** The most branches in one store that the user has not named. Named ones are never deleted. */
+export const maxBranches = 20
+
+/**
+ * Stores a branch, and resolves with the user's branches that had to go for it. The demos that an earlier release has
+ * stored go first, and then the oldest.
+ */
+export async function putBranch(
+  store: BranchStore,
+  record: BranchRecord,
+  text: string,
+): Promise<readonly KeptBranch[]> {
+  const [stored, name] = await Promise.all([store.list(), store.readName(record.id)])
+  const others =
+    (name ?? record).isNamed === true ? [] : stored.filter(({ id }) => id !== record.id)
+  const unnamed = others.filter((other) => !isNamed(other))
+  const ofUser = unnamed.filter((other) => !isPrepared(other))
+  const deleted = [...ofUser, ...unnamed.filter(isPrepared)].slice(maxBranches - 1)
+  const ids = deleted.map(({ id }) => id)
+  await store.put(record, text, ids)
+  return deleted.filter((other) => !isPrepared(other))
 }
 
-/** Resolves with whether the store has the branch. If not, the page says so, and offers its file. */
+/** Resolves with whether the store has the branch. If not, the page says so under this name, and offers the file. */
 export function saveBranch(
   store: BranchStore,
-  { record, text, name }: Recording,
+  { id, length, at, summary, text }: BranchRecord & { readonly text: string },
+  name: string,
   onWritten: OnWritten,
 ): Promise<boolean> {
   return saveWork({
-    id: workIdOf(record.id),
+    id: workIdOf(id),
     what: `the branch “${name}”`,
-    write: async () => onWritten(await putBranch(store, record, text)),
+    write: async () => onWritten(await putBranch(store, { id, length, at, summary }, text)),
     file: () => runFileOf(name, text),
   })
 }
@@ -34,13 +51,14 @@ export function saveBranch(
 /** `text` gives the branch's recording, because a name alone is not worth a file. */
 export function saveName(
   store: BranchStore,
-  { id, name, isNamed }: BranchName,
+  branch: BranchName,
   text: () => Promise<string>,
 ): Promise<boolean> {
+  const { id, name } = branch
   return saveWork({
     id: `name of ${workIdOf(id)}`,
     what: `the name “${name}”`,
-    write: () => store.putName({ id, name, isNamed }),
+    write: () => store.putName({ id, name, isNamed: branch.isNamed }),
     file: async () => runFileOf(name, await text()),
   })
 }

@@ -6,12 +6,10 @@ import { saveWork } from '../../../runtime/storage/work-writer'
 import { textOf } from '../../debug/branches/branch-file'
 import { mainName } from '../../debug/branches/branch-names'
 import { isNamed } from '../../debug/branches/earlier-releases'
-import { putBranch } from '../../debug/branches/put-branch'
-import { runFileOf, type OnWritten } from '../../debug/branches/save-branch'
+import { putBranch, runFileOf, type OnWritten } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import type { LeftRun } from '../../sharing/before-reload'
-import { earlierStory } from './earlier-story'
-import type { SandboxStore } from './sandbox-store'
+import { earlierStory, type SandboxStore } from './sandbox-store'
 
 /** What earlier pages have stored of the branch that has the disks. */
 export interface StoredOwn extends Pick<Branch, 'name' | 'isNamed'> {

@@ -11,10 +11,10 @@ import {
 import type { BranchDisks } from '../../../runtime/cluster/reload/branch-disks'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import type { FormerDisks } from '../../../runtime/cluster/reload/settings'
+import { maxNameLength } from '../../../runtime/recording/shared-run'
 import { freeName } from '../../debug/branches/branch-names'
 import { hasNewerWrite } from '../../sharing/newer-write'
 import { openRunText } from '../../sharing/share-run'
-import { earlierStory } from './earlier-story'
 import type { SavedContent } from './open-saved'
 
 /**
@@ -68,6 +68,16 @@ export async function openSandboxStore(
       return fromDisks
     },
   }
+}
+
+/** The new branch that a story becomes if its servers go on from newer disks. The old branch's name stays with these. */
+export function earlierStory(
+  { id, name, isNamed, length, at, summary }: KeptBranch,
+  freeName: (name: string) => string,
+): KeptBranch {
+  const suffix = ', earlier'
+  const earlier = freeName(name.slice(0, maxNameLength - suffix.length) + suffix)
+  return { id: `${id}.${at}`, name: earlier, isNamed, length, at, summary }
 }
 
 async function hasAllWrites(text: string, fromDisks: Recorded): Promise<boolean> {

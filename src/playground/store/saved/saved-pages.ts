@@ -7,8 +7,7 @@ import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { keepBranches, type BranchKeeper } from '../../debug/branches/kept-branches'
-import { maxBranches, putBranch } from '../../debug/branches/put-branch'
-import { saveBranch } from '../../debug/branches/save-branch'
+import { maxBranches, putBranch, saveBranch } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
 import { addNotice, type NoticeStore } from '../cluster-store'
@@ -70,10 +69,7 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
           // A write that is under way is older.
           await (await keeper)?.flush()
           const store = await whatIfs
-          const { id, length, at, summary, text } = run
-          const record = { id, length, at, summary }
-          if (store !== null)
-            await saveBranch(store, { record, text, name: branch.name }, onWritten)
+          if (store !== null) await saveBranch(store, run, branch.name, onWritten)
         })
       }
       addEventListener('pagehide', saveLive, { signal })

@@ -8,7 +8,7 @@ import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexe
 import { unsavedWork } from '../../../runtime/storage/work-writer'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { keptRun, maxEvents } from '../../debug/branches/branch-file'
-import { maxBranches } from '../../debug/branches/put-branch'
+import { maxBranches } from '../../debug/branches/save-branch'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
 import { recordRuleRun } from '../../debug/rules/rule-run'

@@ -5,8 +5,7 @@ import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { keepBranches, type BranchKeeper } from '../../debug/branches/kept-branches'
-import { maxBranches } from '../../debug/branches/put-branch'
-import { saveBranch, type OnWritten } from '../../debug/branches/save-branch'
+import { maxBranches, saveBranch, saveName, type OnWritten } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
 import { saveInEntry, savedInEntry } from '../address'
@@ -102,7 +101,7 @@ async function reopen(
   const own = await readOwn(cluster, store, left, name)
   const other = left.find(({ id, isOwn }) => isOwn !== true && id !== own.id)
   const started = cluster.state().branches.find(({ id }) => id === cluster.state().own)
-  // A first visitor may have been quicker.
+  // On a first visit, the user may have named the branch before this code has loaded.
   if (started?.isNamed === false)
     cluster.label(started.id, { name: own.name, isNamed: own.isNamed })
   if (isReopened)
@@ -119,8 +118,10 @@ async function reopen(
   if (!isContinued && beginning !== undefined) cluster.label(cluster.state().own, { beginning })
   if (store === null) return
   if (other !== undefined && cluster.state().branches.every(({ id }) => id !== other.id)) {
-    const { text, ...record } = other
-    await saveBranch(store, { record, text, name: other.name ?? 'unnamed' }, onWritten)
+    // Releases up to 0.5.0 had its name only in the run.
+    const { id, name: given = 'unnamed', isNamed } = other
+    void saveName(store, { id, name: given, isNamed }, async () => other.text)
+    await saveBranch(store, other, given, onWritten)
   }
   if (!(await noteOwn(cluster, store, own, onWritten))) return
   openStored(storageKeys.branchName).remove(name)
@@ -139,11 +140,8 @@ function saveFormers(
     own = next
     if (former === undefined) return
     // Reading all events takes a while, and the user may reload at once. A short run is at hand.
-    const whole = current(former.id)?.filter(({ isCut }) => isCut !== true) ?? []
-    for (const { id, length, at, summary, text } of whole) {
-      const record = { id, length, at, summary }
-      void saveBranch(store, { record, text, name: former.name }, onWritten)
-    }
+    const whole = current(former.id)?.find(({ isCut }) => isCut !== true)
+    if (whole !== undefined) void saveBranch(store, whole, former.name, onWritten)
     void keeper.save(former.id).then(() => onWritten([]))
   })
 }

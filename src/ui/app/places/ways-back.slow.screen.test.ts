@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
-import { maxBranches } from '../../../playground/debug/branches/put-branch'
+import { maxBranches } from '../../../playground/debug/branches/save-branch'
 import { savedInEntry } from '../../../playground/store/address'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'

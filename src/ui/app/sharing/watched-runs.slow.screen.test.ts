@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { keptRun } from '../../../playground/debug/branches/branch-file'
-import { maxBranches } from '../../../playground/debug/branches/put-branch'
+import { maxBranches } from '../../../playground/debug/branches/save-branch'
 import { demos, type Demo } from '../../../playground/demos/demos'
 import { recordDemo } from '../../../playground/demos/record-demo'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'

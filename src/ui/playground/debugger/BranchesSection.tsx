@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 
 import { useStore } from 'zustand'
 import { count } from '../../../core/explain/words'
-import { maxBranches } from '../../../playground/debug/branches/put-branch'
+import { maxBranches } from '../../../playground/debug/branches/save-branch'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
 import { hasOwnRun } from '../../../route'
 import { ActionButton } from '../../actions/ActionButton'
