@@ -43,7 +43,10 @@ export function keptVersions(page: Page): Promise<string[]> {
 /** Makes the browser look for the service worker of this version, and waits until it has taken over. */
 export async function untilActive(page: Page, version: Version): Promise<void> {
   // The browser would look for a new one by itself, but only some seconds after a page has loaded.
-  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
+  await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready
+    await registration.update()
+  })
   await untilTakenOver(page, version)
 }
 

@@ -69,7 +69,9 @@ export class Hosting {
 
   /** Cuts the browser off from the network, once the site is kept for that. */
   async goOffline(page: Page): Promise<void> {
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+    await page.evaluate(async () => {
+      await navigator.serviceWorker.ready
+    })
     await this.context.setOffline(true)
   }
 

@@ -20,7 +20,7 @@ declare global {
   }
 }
 
-export type { RaftState, ServerState }
+export type { RaftState }
 
 /** How long to wait for a state. Only there to catch a hang, since the machine may be busy. */
 const patienceMs = 60_000

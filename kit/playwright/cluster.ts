@@ -220,7 +220,9 @@ function requestsOf(watched: Watched, find: ServerFinder) {
     return call<Answer>(page, name, given)
   }
   return {
-    ...byName(actionNames, async (name, values) => void (await act(name, values))),
+    ...byName(actionNames, async (name, values) => {
+      await act(name, values)
+    }),
     ...byName(listActions, async (name, [who]) => {
       for (const server of await find.servers(who as Servers)) await act(name, [server])
     }),

@@ -142,7 +142,9 @@ function linkFaults(page: Page, find: ServerFinder) {
 
 /** A fault that `end` ends. The cluster's steps see to it that `end` runs only once. */
 export function faultOf(servers: readonly string[], end: () => Promise<unknown>): Fault {
-  const undo = async () => void (await end())
+  const undo = async () => {
+    await end()
+  }
   return { server: servers[0] ?? '', servers, undo, [Symbol.asyncDispose]: undo }
 }
 

@@ -68,7 +68,10 @@ export async function delayVotes(contest: Contest): Promise<void> {
 /** A leader that was cut off comes back with a long log of an old term, and stands before it hears from its successor. */
 export async function favorOldLeader(contest: Contest): Promise<void> {
   const { cluster, returning, wait, removeLeader } = contest
-  if (returning === null) return void (await removeLeader())
+  if (returning === null) {
+    await removeLeader()
+    return
+  }
   const term = cluster.monitor.leader?.term ?? 0
   const hasStood = () =>
     cluster.monitor.electionsAfter(term).some(({ candidates }) => candidates.has(returning))

@@ -242,7 +242,9 @@ it.each([
     const cluster = new Cluster(options, recorder)
     // No process runs, no wait takes time, and the run ends with its first long partition.
     cluster.waitFor = () => Promise.resolve(true)
-    cluster.network.heal = () => void (cluster.network.counts.partition > 3 && cluster.stop(null))
+    cluster.network.heal = () => {
+      if (cluster.network.counts.partition > 3) cluster.stop(null)
+    }
     const plan = { seed: 1, faults: ['partition'], seconds: 600, maxSeconds: 600 } as const
     await new Nemesis(cluster, plan).run()
     recorder.finish()

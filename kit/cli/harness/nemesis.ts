@@ -49,7 +49,10 @@ export class Nemesis {
 
   /** Three faults in a row on the leader take turns with one long fault of each kind. All nodes are back at the end. */
   async run(): Promise<void> {
-    if (this.#kinds.length === 0) return void (await this.#cluster.waitFor(this.#isOver, Infinity))
+    if (this.#kinds.length === 0) {
+      await this.#cluster.waitFor(this.#isOver, Infinity)
+      return
+    }
     for (let round = 0; !this.#isOver(); round++) {
       const opening = round % 2 === 0 ? splitVote : delayAtRandom
       await this.#chaseLeaders([opening, delayVotes, favorOldLeader])

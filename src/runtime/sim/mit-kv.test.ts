@@ -50,7 +50,10 @@ tellPart('4A', 'key-value service without snapshots', {
       let done = 0
       for (const client of clients) {
         const next = (i: number) => {
-          if (i === 10) return void done++
+          if (i === 10) {
+            done++
+            return
+          }
           const operation = { type: 'append', key: 'k', value: `<${client} ${i}>` } as const
           simulation.submit(client, operation, null, () => next(i + 1))
         }

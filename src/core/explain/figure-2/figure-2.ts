@@ -22,8 +22,6 @@ import { allServers, followerAnswers, followerTimesOut, timerForNothing } from '
 import { preVote, requestVote } from './figure-2-votes'
 import { boxes, type RuleBox } from './rule-box'
 
-export type { RuleBox } from './rule-box'
-
 /**
  * The boxes of Figure 2 and of the thesis that took part in an event, in the order in which they
  * applied, each line with the values that it compared. The step is repeated input by input, so this

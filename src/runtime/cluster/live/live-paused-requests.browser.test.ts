@@ -183,14 +183,13 @@ describe('real workers while time is paused', () => {
   it('run on when time does', async () => {
     await ask({ type: 'play' })
     await new Promise<void>((resolve) => {
-      const stop = cluster.subscribe((event) => {
+      cluster.subscribe((event) => {
         if (event.type !== 'records') return
         const leads = Object.values(event.world.servers).some(
           ({ server }) => server?.raft.role.type === 'leader' && event.world.perMille > 0,
         )
         if (leads) resolve()
       })
-      void stop
     })
     const result = await cluster.request({
       type: 'put',

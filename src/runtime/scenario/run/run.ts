@@ -224,7 +224,8 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
     case 'demote':
     case 'remove':
       // A refusal is a result that the scenario can expect, so it does not fail the line.
-      return void (await refusalOf(run, 'conf', membersRequest(statement)))
+      await refusalOf(run, 'conf', membersRequest(statement))
+      return
     case 'transfer':
       return transfer(run, statement, line)
     case 'mark':

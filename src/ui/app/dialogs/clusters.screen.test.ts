@@ -14,7 +14,10 @@ const other = { name: 'other', bytes: 30, usedAt: null }
 async function open(clusters: readonly kept.KeptCluster[] | null) {
   const list = vi.spyOn(kept, 'keptClusters').mockResolvedValue(clusters)
   const remove = vi.spyOn(kept, 'deleteCluster')
-  onTestFinished(() => void [list.mockRestore(), remove.mockRestore()])
+  onTestFinished(() => {
+    list.mockRestore()
+    remove.mockRestore()
+  })
   const only = createElement(ClustersDialog, { isOpen: true, onClose() {} })
   return { ...(await openApp('#/sandbox', { only })), list, remove }
 }

@@ -28,9 +28,9 @@ await Promise.all([...document.fonts].map((face) => face.load()))
 export async function openPage(address: string, size: Size, root?: ReactNode): Promise<void> {
   const features = [{ name: 'prefers-reduced-motion', value: 'reduce' }]
   await cdp().send('Emulation.setEmulatedMedia', { features })
-  onTestFinished(
-    async () => void (await cdp().send('Emulation.setEmulatedMedia', { features: [] })),
-  )
+  onTestFinished(async () => {
+    await cdp().send('Emulation.setEmulatedMedia', { features: [] })
+  })
   await drawPage(address, size, openSimulatedCluster(sampleHeader), root)
 }
 

@@ -85,7 +85,9 @@ describe('the menu', () => {
   it('sets the theme, the announcements and the shortcuts', async () => {
     const { press, viewStore } = await openApp('#/check')
     const { dataset } = document.documentElement
-    onTestFinished(() => void delete dataset['theme'])
+    onTestFinished(() => {
+      delete dataset['theme']
+    })
     const chosen = '#menu label:has(:checked)'
     await seesTexts(chosen, ['system', 'some', 'Single-key shortcuts'])
     for (const label of ['dark', 'everything', 'Single-key shortcuts']) await press(label)

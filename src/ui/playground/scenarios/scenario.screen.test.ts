@@ -148,7 +148,10 @@ describe('the scenario in the page', () => {
     await until('alone: starts a new run, paused.')
     const saved = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {})
     const stored = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:saved')
-    onTestFinished(() => void [saved.mockRestore(), stored.mockRestore()])
+    onTestFinished(() => {
+      saved.mockRestore()
+      stored.mockRestore()
+    })
     press('Save')
     expect(saved.mock.contexts).toMatchObject([{ download: 'alone.raft', href: 'blob:saved' }])
     const texts = stored.mock.calls.map(([blob]) => (blob as Blob).text())

@@ -61,7 +61,11 @@ describe('the page of a server’s window', () => {
     const joined = vi.spyOn(windows, 'openWindow').mockResolvedValue()
     const able = vi.spyOn(switchboard, 'hasWindows', 'get').mockReturnValue(true)
     const root = document.body.appendChild(document.createElement('div'))
-    onTestFinished(() => void [joined.mockRestore(), able.mockRestore(), root.remove()])
+    onTestFinished(() => {
+      joined.mockRestore()
+      able.mockRestore()
+      root.remove()
+    })
     await openServerWindow(root, new URL('http://localhost/?cluster=talk&server=S4'))
     const [cluster, server, ports] = joined.mock.lastCall ?? []
     expect([cluster, server]).toEqual([expect.stringMatching(/talk$/u), 'S4'])
