@@ -219,7 +219,7 @@ describe('a chain names', () => {
 
   it('a leader’s crash, and not the older crash that has made it the leader', async () => {
     const { cluster, branch } = await ran(
-      `${five}; crash S1; timeout S2; settle; crash S2; cut S2>S3; run 0.9s`,
+      `${five}; crash S1; timeout S2; settle; crash S2; cut S2 <-> *; run 0.9s`,
     )
     const links = await chainOf(cluster, branch, eventOf(storyOf(branch.timeline), /wins/u), null)
     expect(links.at(-1)?.sentence).toBe('The leader S2 crashes.')
@@ -274,6 +274,19 @@ describe('a chain names', () => {
     const sender = /(S\d) is in term 2/u.exec(links[0]?.sentence ?? '')?.[1]
     expect(links[1]?.sentence).toContain(`${sender} times out`)
   })
+
+  it.each(['S2', 'S3'])(
+    '%s, whose reply deposes a leader that got no request for a vote',
+    async (sender) => {
+      const unasked = 'timeout S2 S3; drop RV S2>S1; drop RV S3>S1'
+      const { cluster, branch } = await ran(
+        `${five}; ${unasked}; hb S1; deliver AE S1>${sender}; deliver AER`,
+      )
+      const stepDown = lastFact(branch.timeline.plot, Infinity, ({ type }) => type === 'stepDown')
+      const links = await chainOf(cluster, branch, stepDown?.event ?? NaN, null)
+      expect(links[1]?.sentence).toContain(`${sender} times out`)
+    },
+  )
 
   it('a leader’s step-down before another leader of its term as that', async () => {
     const { cluster, branch } = await ran(
