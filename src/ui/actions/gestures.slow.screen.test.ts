@@ -11,6 +11,7 @@ import { toldRun } from '../../playground/testing/linked-run'
 import { recordingOf, toldCluster } from '../../runtime/cluster/testing/told-cluster'
 import { readRun, writeRun } from '../../runtime/recording/run-codec'
 import { finish } from '../../runtime/recording/shared-run'
+import { openApp } from '../app/testing/open-app'
 import { openStores } from '../parts/stores'
 import { offerOf, type Offer } from './action'
 import { activeFaults } from './active-faults'
@@ -18,6 +19,7 @@ import { clusterActions } from './cluster-actions'
 import { moveThroughRun } from './playback/use-move'
 import { shownStoryOf } from './playback/use-story'
 import { serverActions } from './server-actions'
+import { splitVote } from './split-vote'
 
 /** A paused cluster with a leader, in which x=1 is committed. */
 async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {}, hasWrite = true) {
@@ -95,6 +97,14 @@ describe('Split the vote', () => {
     await run(2000)
     expect(story()).toContain('The votes split in term')
     expect(leaderOf(world())).not.toBeNull()
+  })
+
+  it('goes past the refusal of a write that a scenario has left in flight', async () => {
+    const scenario = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=1 @S1'
+    const app = await openApp('#/sandbox', { scenario })
+    app.viewStore.setState({ grain: 'step' })
+    await splitVote(app)
+    expect(shownStoryOf(app.cluster.state()).steps.at(-1)?.title).toMatch(/^The votes split/u)
   })
 
   it('is not offered with pre-vote, which would refuse both candidates', async () => {
