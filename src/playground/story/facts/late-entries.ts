@@ -1,8 +1,9 @@
 import type { DecisionOf } from '../../../core/explain/phrase'
+import type { MessageId } from '../../../core/server/messages'
 import { sentIn } from '../../../core/server/sent-command'
 import type { InFlight } from '../../../core/world/world'
 import { writesOf } from './entries'
-import { note, type StepObserver } from './observer'
+import { note, remember, type Observer, type StepObserver } from './observer'
 
 /**
  * Notes the refusal of an old leader's late message: one that the user has released, or one with commands that was sent
@@ -35,4 +36,11 @@ export function afterRefusal(
         writes,
       })
   }
+}
+
+const maxReleased = 32
+
+/** Remembers a message that the user has released, because its refusal is always told. */
+export function afterRelease(observer: Observer, message: MessageId): void {
+  remember(observer, { released: [...observer.known.released, message].slice(-maxReleased) })
 }

@@ -20,17 +20,15 @@ import {
   afterLinks,
   afterOptions,
   afterReturn,
+  afterThrow,
   rememberFaultyDisks,
 } from './faults'
-import { afterRefusal } from './late-entries'
+import { afterRefusal, afterRelease } from './late-entries'
 import { countWrite } from './load'
 import { followMembers } from './members'
 import { noteAct, noteCounts, nothingKnown, remember, type Observer } from './observer'
 import { latestLeader } from './reach'
 import { afterWaitingReads, followReads } from './reads'
-import { selfStopOf } from './self-stop'
-
-const maxReleased = 32
 
 /** Takes in the world that a run begins with. */
 export function observeStart(observer: Observer): void {
@@ -95,10 +93,7 @@ export function observe(observer: Observer, { record, applied }: AppliedRecord):
     case 'hold':
     case 'release':
     case 'duplicate': {
-      if (record.type === 'release')
-        remember(observer, {
-          released: [...observer.known.released, record.message].slice(-maxReleased),
-        })
+      if (record.type === 'release') afterRelease(observer, record.message)
       const message = get(world.inFlight, record.message)?.message
       if (message) noteAct(observer, { type: 'byHand', action: record.type, message, count: 1 })
       return
@@ -150,13 +145,7 @@ function afterStep(base: Observer, { server, inputs }: StepReport, applied: Appl
   if (slot?.server == null) return
   const { raft } = slot.server
   // Only a step that has thrown leaves the server as it was, without a failure of its own.
-  if (slot.failure !== null && slot.server.failure === null) {
-    const stop = selfStopOf(
-      raft,
-      taken.map(({ message }) => message),
-    )
-    remember(base, { selfStops: { ...base.known.selfStops, [server]: stop } })
-  }
+  if (slot.failure !== null && slot.server.failure === null) afterThrow(base, raft, taken)
   // Not a copy: what is remembered must reach the caller's observer.
   const observer = Object.assign(base, { raft, decisions, sent, lost })
   let isSnapshotAsked = false
