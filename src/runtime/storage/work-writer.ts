@@ -1,7 +1,5 @@
 import { createStore } from 'zustand/vanilla'
 
-import { requestPersistence } from '../adapters/persistent-storage'
-
 /** Something that a person has made, and that the browser should keep. */
 export interface Work {
   /** A later write with the same id replaces this one. */
@@ -111,4 +109,20 @@ function setUnsaved(works: readonly Work[]): void {
 function askBeforeLeaving(event: Event): void {
   retryUnsaved()
   if (unsavedWork.getState().length > 0) event.preventDefault()
+}
+
+let hasAskedForPersistence = false
+
+/**
+ * Asks the browser, once, not to evict the site's data. Chromium and WebKit decide by themselves, and both have
+ * `AppleWebKit` in their user agent. Firefox would show a prompt, so it is not asked.
+ */
+function requestPersistence(): void {
+  if (hasAskedForPersistence || typeof navigator === 'undefined') return
+  // Only a secure context has a storage manager.
+  const { storage, userAgent }: Partial<Navigator> = navigator
+  if (storage?.persist === undefined || userAgent?.includes('AppleWebKit') !== true) return
+  hasAskedForPersistence = true
+  // It rejects if the storage is blocked, which the failed write reports.
+  storage.persist().catch(() => {})
 }

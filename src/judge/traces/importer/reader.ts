@@ -4,7 +4,7 @@ import type { Notice } from '../doubt'
 import { Directions } from './directions'
 import { bodyOf, messageName } from './envelope'
 import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
-import { integer, nameOf } from './fields'
+import { integer, isRoutingKey, leavesOf, nameOf } from './fields'
 import { FirstIndex } from './first-index'
 import { put } from '../rules/knowledge'
 import { LineReader } from './line-reader'
@@ -13,10 +13,9 @@ import { readMessage } from './read-message'
 import { readAppliedCommand } from './operands'
 import { readState } from './read-state'
 import { reportedRules, type RuleName, ruleNames } from '../rule-table'
-import { kindOfName, normalize } from './spellings'
+import { fieldsOfKey, kindOfName, normalize } from './spellings'
 import { checkLimit, isReply, type JsonObject, type Message, type Sent } from '../trace'
 import type { ImportedEvent, Reading } from './imported-event'
-import { mayHideCommit } from './unread-commits'
 
 type Id = string | number
 type NoticeListener = (notice: Notice, line: number) => void
@@ -391,6 +390,20 @@ export class TraceReader {
     return null
   }
 }
+
+/**
+ * Whether a message that Figure 2 doesn't have may tell of a commit. One of an unknown kind may do that in any way. One of a
+ * known kind, such as TimeoutNow or a heartbeat, needs a number other than its term and ids.
+ */
+function mayHideCommit({ kind }: Message, name: string, body: JsonObject): boolean {
+  if (kind !== 'other' && kind !== 'Heartbeat') return false
+  if (kind === 'other' && kindOfName(name).family !== 'ignore') return true
+  return leavesOf(body)
+    .filter(({ key }) => !isRoutingKey(key) && !isTermKey(key))
+    .some(({ value }) => integer(value) !== null || Array.isArray(value))
+}
+
+const isTermKey = (key: string): boolean => fieldsOfKey(key).some(({ field }) => field === 'term')
 
 /** The keys of a `send` that name a message or a server. */
 const nameKeys = ['id', 'src', 'dest'] as const
