@@ -1,5 +1,5 @@
 import { unpack } from '../../runtime/adapters/compress'
-import { inSlices } from '../../runtime/recording/in-slices'
+import { inSlices, type OnProgress } from '../../runtime/recording/in-slices'
 import { isKnown, readRun } from '../../runtime/recording/run-codec'
 import {
   damagedLink,
@@ -10,7 +10,7 @@ import {
   parseLink,
 } from '../../runtime/recording/run-link'
 import { refused, type Opened } from '../../runtime/recording/shared-run'
-import { verified, type OnProgress } from './verified'
+import { verified } from '../../runtime/recording/verify-run'
 
 /** Opens the run in the fragment of an address; null if there is none. */
 export async function openLink(fragment: string, onProgress?: OnProgress): Promise<Opened | null> {

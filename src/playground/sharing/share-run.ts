@@ -12,10 +12,9 @@ import {
   type Progress,
 } from '../../runtime/recording/shared-run'
 import { withoutQuiet } from '../../runtime/recording/quiet-stretches'
-import { verifyRun } from '../../runtime/recording/verify-run'
-import { inSlices } from '../../runtime/recording/in-slices'
+import { verified, verifyRun } from '../../runtime/recording/verify-run'
+import { inSlices, type OnProgress } from '../../runtime/recording/in-slices'
 import { parseScenarioLink } from './scenario-link'
-import { verified, type OnProgress } from './verified'
 
 /**
  * The fragment of a link to a run, however long it is; null if the run is longer than any link can

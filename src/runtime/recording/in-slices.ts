@@ -1,10 +1,12 @@
+export type OnProgress = (done: number) => void
+
 /**
  * Runs a long task in slices of some milliseconds, so that the page stays responsive. Reports its
  * progress now and then, from 0 to 1.
  */
 export async function inSlices<T>(
   work: Generator<number, T>,
-  onProgress: (done: number) => void = () => {},
+  onProgress: OnProgress = () => {},
 ): Promise<T> {
   let began = performance.now()
   for (;;) {

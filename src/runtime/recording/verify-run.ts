@@ -4,7 +4,15 @@ import { newWorld } from '../../core/world/new-world'
 import type { WorldRecord } from '../../core/world/record'
 import { replayFrom } from '../../core/world/replay'
 import type { World } from '../../core/world/world'
-import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
+import { recordedFrom } from './cut-run'
+import { inSlices, type OnProgress } from './in-slices'
+import {
+  firstEventOf,
+  type BesideBranch,
+  type Opened,
+  type SharedRun,
+  type Progress,
+} from './shared-run'
 
 /** The first place where the fold of a branch and its recording disagree. */
 interface Divergence {
@@ -13,11 +21,34 @@ interface Divergence {
 }
 
 /** The result of folding a run again. */
-export interface Verified {
+interface Verified {
   /** The run as far as it can be folded, with the hashes that it was shared with. */
   readonly run: SharedRun
   /** At most one for each branch; none if they agree. */
   readonly divergences: readonly Divergence[]
+}
+
+/** Folds the run again before it is shown. Each branch with a different result adds a complaint. */
+export async function verified(opened: Opened, onProgress?: OnProgress): Promise<Opened> {
+  if (opened.type === 'refused') return opened
+  const { run, divergences } = await inSlices(verifyCut(opened.run), onProgress)
+  const sentences = divergences.map(({ sentence }) => sentence)
+  const complaints = [...opened.complaints, ...sentences]
+  const lacksHash =
+    complaints.length === 0 && [opened.run.hash, opened.run.beside?.hash].includes(NaN)
+  return { ...opened, run, complaints, ...(lacksHash && { lacksHash }) }
+}
+
+/**
+ * Earlier releases cut a run while its time ran, and did not record that it ran. Such a run is replayed with the speed
+ * of its image, if that makes it agree with its hash.
+ */
+function* verifyCut(run: SharedRun): Generator<Progress, Verified> {
+  const verdict = yield* verifyRun(run)
+  const { image } = run.header
+  if (verdict.divergences.length === 0 || image === null || image.perMille === 0) return verdict
+  const running = yield* verifyRun({ ...run, ...recordedFrom(run.header, image, run) })
+  return running.divergences.length === 0 ? running : verdict
 }
 
 /**
