@@ -77,18 +77,10 @@ async function* splitAtMembers(
  * Whether the bytes begin as programs write a member: with at most a name or an extra field (§2.3.1). Compressed data
  * looks like this about once in 10¹² bytes. That file would be refused as damaged, and not misread.
  */
-function isHeader([
-  id1,
-  id2,
-  method,
-  flags = 0,
-  ,
-  ,
-  ,
-  ,
-  level = 0,
-  system = 0,
-]: Uint8Array): boolean {
+function isHeader(bytes: Uint8Array): boolean {
+  const [id1, id2, method, flags = 0] = bytes
+  // Four bytes with a time lie in between.
+  const [level = 0, system = 0] = bytes.subarray(8)
   const isDeflate = id1 === 0x1f && id2 === 0x8b && method === 8
   const isKnownSystem = system < 20 || system === 255
   return isDeflate && [0, 4, 8].includes(flags) && [0, 2, 4].includes(level) && isKnownSystem

@@ -139,9 +139,12 @@ function repeatHandling(
   const message = flying.id
   if (record.type === 'duplicate')
     return [{ ...record, message, copy: copyOf(message, record.copy), at }]
-  const loss = record.type === 'discard' ? lossIn(before, flying) : null
-  const isLoss = record.type === 'discard' && ['cut', 'down', loss].includes(record.reason)
-  if (isLoss && loss !== null && lossIn(world, flying) === null) return deliver(again, flying)
+  if (record.type === 'discard') {
+    // A message arrives after all if a fault has lost it, and this run doesn't have that fault.
+    const loss = lossIn(before, flying)
+    const wasLostByFault = loss !== null && ['cut', 'down', loss].includes(record.reason)
+    if (wasLostByFault && lossIn(world, flying) === null) return deliver(again, flying)
+  }
   return [{ ...record, message, at }]
 }
 

@@ -58,6 +58,12 @@ export function* replayWithoutFault(
   }
   const done = later.filter(({ event }) => event < reached && isAct(event) && !skipped.has(event))
   const without = title ?? (describeStep(left) || `Event ${left.event}.`)
-  const report = { without, instead: null, replayed: done.length, skipped: [...skipped.values()] }
-  return { records, world, report: { ...report, hasOwnTimers: true } }
+  const report = {
+    without,
+    instead: null,
+    replayed: done.length,
+    skipped: [...skipped.values()],
+    hasOwnTimers: true,
+  }
+  return { records, world, report }
 }

@@ -46,10 +46,11 @@ export function unprovedPath(path: readonly PathStep[]): readonly PathStep[] {
 
 /** The path of a symptom for which the search from `start` on has found no mistake. Its first link says so. */
 export function pathWithoutMistake(path: readonly PathStep[], start: number): readonly PathStep[] {
+  const [symptom, ...causes] = path
+  if (symptom === undefined) return path
   const note = notFound('noMistake', start)
-  return path.map((step, i) =>
-    i === 0 ? { ...step, proof: [step.proof ?? [], note].flat().join(' ') } : step,
-  )
+  const proof = symptom.proof === undefined ? note : `${symptom.proof} ${note}`
+  return [{ ...symptom, proof }, ...causes]
 }
 
 async function withStart(
