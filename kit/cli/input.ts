@@ -156,7 +156,7 @@ function nameOf(file: string): string {
   return isAddress(file) ? brief(file.slice(Math.max(0, file.indexOf('#')))) : file
 }
 
-/** `reads` has the kinds that the command takes. */
+/** `reads` lists the kinds of input that the command accepts. */
 export async function readInput(file: string, reads: readonly InputKind[] = []): Promise<string> {
   const text = isAddress(file) ? file : withoutFence(await readWhole(file, reads))
   const fragment = fragmentIn(text)
@@ -187,7 +187,7 @@ async function readWhole(file: string, reads: readonly InputKind[]): Promise<str
   return pieces.join('')
 }
 
-/** The kind as which a command will read a text that begins like this. Throws if it is for another command. */
+/** Guesses the kind of a text from its beginning. Throws if that kind is for another command. */
 function kindToRead(start: string, reads: readonly InputKind[]): InputKind {
   const kind = kindOfInput(start)
   if (reads.length === 0) return 'unknown'

@@ -1,7 +1,7 @@
 /** What a verdict may assume about the recorder. `"complete": true` vouches for all of these. */
 export const recorderAssumptions = ['no-missing-lines', 'lines-in-order', 'states-at-once'] as const
 
-/** What the rules take for granted about a cluster, and what a complete trace doesn't show either. */
+/** What the rules assume about the cluster itself. Even a complete trace doesn't prove these. */
 const clusterAssumptions = [
   'fixed-voters',
   'disks-survive',

@@ -4,7 +4,7 @@ import { recordingsOfEvents } from '../../runtime/scenario/run/recordings-of-eve
 
 /**
  * The mistakes that would mislead a learner, although all lines run. The editor and `run` report them as errors. The
- * parser accepts them, because a link that was handed out with one must still open.
+ * parser accepts them, because links that were shared with such a mistake must still open.
  */
 export function mistakesInText(scenario: Scenario): readonly ScenarioError[] {
   const { misfit } = recordingsOfEvents(scenario)

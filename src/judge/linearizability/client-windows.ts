@@ -32,7 +32,7 @@ export interface ClientWindow {
 
 /**
  * For each key, the writes of earlier windows that may have been its last, as puts and deletions. A broken cluster can
- * lose a confirmed write. Its committed values then lack that write, and only these show that an answer is wrong.
+ * lose a confirmed write. Its committed values then lack that write, so the check needs this list to notice a wrong answer.
  */
 export type LastWrites = PersistentMap<readonly HistoryOperation[]>
 
@@ -72,7 +72,7 @@ export function windowUntil(part: ClientWindow, event: number): ClientWindow {
   return { ...part, until: null, history, size }
 }
 
-/** What is checked of a window, as a `flatHistory`. */
+/** The operations to check in a window, as a `flatHistory`. They include the earlier writes that the cluster has lost. */
 export function operationsOf({ history, earlier }: ClientWindow): readonly HistoryOperation[] {
   const { initial, requests } = requestsOf(history)
   const keys = new Set(requests.map(({ operation }) => operation.key))
@@ -104,7 +104,7 @@ function lastWritesOf(part: ClientWindow): LastWrites {
       -Infinity,
     )
     const last = writes.filter((each) => endOf(each) >= lastCall).map(asPlainWrite)
-    // An unanswered write may leave any value. So may unanswered ones alone, because none need have happened.
+    // The value is unknown if the result of a last write is, or if no write was answered, because then all may have failed.
     const isKnown = last.every((each) => each !== null) && lastCall > -Infinity
     all = isKnown ? set(all, key, last) : remove(all, key)
   }
@@ -128,7 +128,7 @@ function asPlainWrite(write: HistoryOperation): HistoryOperation | null {
   return { client, operation, invokedAt, response: response && { at: response.at, seen } }
 }
 
-/** So many characters of a value count as one more operation. */
+/** This many characters of a value count as one more operation. */
 const charactersPerOperation = 4000
 
 function extend(part: ClientWindow, step: AppliedRecord): ClientWindow {

@@ -28,7 +28,7 @@ export function describeVerdict(verdict: Verdict, { operations }: History): stri
   )
 }
 
-/** The sentence for an answer that has missed a write which was complete; null for every other verdict. */
+/** The sentence for an answer that ignores a completed write; null for every other verdict. */
 export function describeMissedWrite(verdict: Verdict): string | null {
   if (verdict.type !== 'illegal') return null
   const { order, stuck } = verdict.longest
@@ -50,7 +50,7 @@ export function describeMissedWrite(verdict: Verdict): string | null {
   return `${describeAnswer(stuck)}, although ${key} was already ${shorten(value ?? 'absent')}${source}.`
 }
 
-/** The answer that fits no order, beside the last one that does. */
+/** Names the answer that fits no order, and the last one that does fit. */
 function describeMisfit({ order, stuck }: Longest): string | null {
   if (stuck === null) return null
   const last = order.findLast(({ client, response }) => response && client !== initialClient)

@@ -62,7 +62,7 @@ export class Findings {
   choose(): Pick<Verdict, 'finding' | 'earlier' | 'later'> {
     const groups = [...this.groups.values()]
     const first = groups[0]?.first ?? null
-    // An assumption about the cluster moves no finding back, because the later ones mostly follow from it.
+    // A finding that only assumes something about the cluster stays first, because later findings mostly follow from it.
     const finding =
       groups.find((group) => !group.first.assumes.some(isAboutRecorder))?.first ?? first
     const later = new Map<RuleName, Verdict['later'][number]>()

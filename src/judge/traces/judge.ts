@@ -83,7 +83,7 @@ export class TraceJudge {
   private t: number | null = null
   /** The server that acts in the current event. */
   private actor: string | null = null
-  /** How much the current event's finding needs of the recorder. Another finding of that event counts only if it needs less. */
+  /** How many assumptions about the recorder the current event's finding makes. Another finding of that event counts only if it makes fewer. */
   private fewestNeeds = Infinity
   private draft: JsonObject | null = null
   /** Counts the lines of servers between their crash and their boot. */

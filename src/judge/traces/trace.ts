@@ -25,7 +25,7 @@ export type TraceEvent = {
       readonly entries: readonly TraceEntry[]
       /** Some implementations send the commit index in messages of any kind. */
       readonly commitIndex: number | null
-      /** True if a part of it that is not read may tell of a commit. */
+      /** True if a field that the judge doesn't read may announce a commit. */
       readonly mayHideCommit: boolean
       /** True if no rule checks the index that a reply names, because it may be a hint. */
       readonly isIndexUnchecked: boolean

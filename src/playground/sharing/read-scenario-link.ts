@@ -11,7 +11,7 @@ import { parseScenarioLink, type ScenarioLink } from './scenario-link'
  * Throws if the link is cut off, because the rest could still play, as a lesson that lacks its end.
  */
 export function readScenarioLink(fragment: string): ScenarioLink | null {
-  // The beginning of an escape would count as characters of the text.
+  // A cut-off escape such as `%2` would count as characters of the text.
   const hasLength = fieldOf(fragment, 'length') !== null
   const link = likeliestLink(hasLength ? fragment.replace(/%\w?$/u, '') : fragment)
   if (link?.length != null && link.text.length < link.length)

@@ -3,7 +3,7 @@
  *
  * Browsers limit how often a page may write: WebKit throws after 100 calls in 10 seconds, and older versions after 100
  * in 30 seconds. So a write that is refused waits, and is tried again. Later writes wait behind it, because each must
- * reach its own entry. Meanwhile the page reads the entry that it wanted.
+ * reach its own entry. Meanwhile `currentEntry` returns the entry as if the writes had succeeded.
  */
 interface HistoryEntry {
   readonly state: object

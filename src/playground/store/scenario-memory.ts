@@ -6,8 +6,8 @@ import { saveWork, watchForClearing, withdrawWork } from '../../runtime/storage/
 import { blank, draftsNow, scenarioStore, type Draft, type ScenarioText } from './scenario-store'
 
 /** The most characters that a cluster's earlier drafts take in the storage, so that other work has room. */
-const mostCharacters = 1_000_000
-const tooManyDrafts = 'Earlier drafts are stored in up to a million characters.'
+const maxCharacters = 1_000_000
+const tooManyDrafts = 'Only a million characters of earlier drafts are stored.'
 
 type StoredScenarios = Stored<Parameters<typeof storageKeys.scenarioDrafts.merge>[0]>
 
@@ -49,8 +49,8 @@ export function keepScenario(site: string, cluster: string): void {
 }
 
 /**
- * Returns a function that stores the editor's text and its drafts. They are one value in the storage, but each is a
- * work of its own, so that each one that is missing there is offered as a file that the editor opens.
+ * Returns a function that stores the editor's text and its drafts. They are one value in the storage, but each goes
+ * through `saveWork` separately. So each unsaved draft is offered as its own file, which the editor can open.
  */
 function openSaver(stored: StoredScenarios, site: string, cluster: string): () => void {
   const editorId = prefixOf(storageKeys.scenarioDrafts, site) + cluster
@@ -101,7 +101,7 @@ function openSaver(stored: StoredScenarios, site: string, cluster: string): () =
 /** The newest draft is stored whatever its length. */
 function newestThatFit(drafts: readonly Draft[]): readonly Draft[] {
   let characters = 0
-  return drafts.filter(({ text }, i) => (characters += text.length) <= mostCharacters || i === 0)
+  return drafts.filter(({ text }, i) => (characters += text.length) <= maxCharacters || i === 0)
 }
 
 type OwnScenario = Omit<ScenarioText, 'otherDrafts'>

@@ -3,8 +3,8 @@ import { stageOf } from './stages'
 import { lastPlot, plotAt, type PlotVersions } from './timeline/plot-versions'
 
 /**
- * The latest episodes, of which none has grown past a violation or a wrong answer. These are found after their events,
- * when the step that has led to them may have moved on, and would stand below them.
+ * The latest episodes, each cut at the first violation or wrong answer that it has grown past. Such a symptom is found
+ * only after its event. By then the step that caused it may have grown, and would be listed below the symptom.
  */
 export function causesFirst(
   versions: PlotVersions,
@@ -16,14 +16,14 @@ export function causesFirst(
   return episodes
     .flatMap((episode) => {
       const passed = events.filter((event) => episode.from <= event && event < episode.event)
-      // A sum tells no order.
+      // A summary doesn't say in which order things happened, so it needs no cut.
       if (passed.length === 0 || episode.type === 'sum') return episode
       return cutAt(versions, Math.min(...passed), episode)
     })
     .toSorted((a, b) => a.event - b.event)
 }
 
-/** An episode as it was after an earlier event, and if it has come further since, another one for the rest. */
+/** An episode as it was after an earlier event. If it has reached another stage since, a second episode tells the rest. */
 function cutAt(versions: PlotVersions, event: number, episode: Episode): Episodes {
   const earlier = plotAt(versions, event).episodes.find(({ key }) => key === episode.key)
   if (earlier === undefined) return [episode]

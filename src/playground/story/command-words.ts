@@ -37,7 +37,7 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
   return { kind, ...(result === null ? openWords(episode) : endWords(command, result)) }
 }
 
-/** A command with its verb, and what tells a read from others of its key. */
+/** A command with its verb. A read also says what distinguishes it from other reads of its key. */
 export function fullName(command: Command): string {
   const { operation } = command
   if (isRead(command) && command.mode === 'local') return `${describeOperation(operation)} (local)`

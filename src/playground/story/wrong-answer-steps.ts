@@ -7,8 +7,8 @@ import type { EpisodeOf, Episodes } from './plot/episodes'
 import type { StoryStep } from './story-step'
 
 /**
- * Tells the wrong answers, in the words of the linearizability check. A read's own step tells of its answer. Any other
- * wrong answer is a new step at the end of the list, and those that follow it without a step between are only mentioned.
+ * Tells the wrong answers, in the words of the linearizability check. If a read has a step, that step says so. Any other
+ * wrong answer gets a new step at the end of the list. Several in a row share one step, which describes only the first.
  */
 export function withWrongAnswers(
   steps: readonly StoryStep[],

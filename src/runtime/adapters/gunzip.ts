@@ -32,7 +32,7 @@ export async function* gunzip(chunks: AsyncIterable<Uint8Array>): AsyncGenerator
 
 /**
  * Files that were joined with `cat`, and those of `bgzip`, have several members (RFC 1952, §2.2). A `DecompressionStream`
- * refuses all but the first, in browsers and in newer versions of Node. So each member gets a stream of its own.
+ * refuses all but the first. So each member gets a stream of its own.
  */
 async function* inflate(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const pieces = splitAtMembers(chunks)
@@ -74,7 +74,7 @@ async function* splitAtMembers(
 }
 
 /**
- * Whether the bytes begin as programs write a member: with at most a name or an extra field (§2.3.1). Compressed data
+ * Whether the bytes look like the usual header of a member, with at most a name or an extra field (§2.3.1). Compressed data
  * looks like this about once in 10¹² bytes. That file would be refused as damaged, and not misread.
  */
 function isHeader(bytes: Uint8Array): boolean {

@@ -71,7 +71,7 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
   }
 }
 
-/** What stands before a value's name in its key. */
+/** The part of a storage key before the value's name. */
 export function prefixOf<T>({ prefix, isPerSite }: StorageKey<T>, site = ''): string {
   return `${prefix}/${isPerSite ? site : ''}`
 }

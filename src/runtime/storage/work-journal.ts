@@ -34,7 +34,7 @@ export async function openJournal(): Promise<void> {
   }
 }
 
-/** Call it after a write to local storage. That has the value, so a failure here is not reported. */
+/** Call this after a write to local storage. A failure here is not reported, because local storage has the value. */
 export function noteInJournal(key: string, value: unknown): void {
   if (!isOpen) return
   const entry: JournalEntry = { key, value, at: Math.max(Date.now(), lastTime() + 1) }

@@ -6,7 +6,7 @@ export interface Work {
   readonly id: string
   /** Completes "Not saved: …", as in `the branch “x”`. */
   readonly what: string
-  /** A sentence, if the work exceeds a limit of the app. Otherwise the browser's storage is taken for the cause. */
+  /** A sentence, if the work exceeds a limit of the app. Without it, the page blames the browser's storage. */
   readonly why?: string | undefined
   /** Throws or rejects if the work is not stored. It is called again after a failure. */
   readonly write: () => void | Promise<void>
@@ -36,7 +36,7 @@ export async function saveWork(work: Work): Promise<boolean> {
   return isSaved
 }
 
-/** Gives up the work with this id, because the user has deleted it. */
+/** Stops saving and listing the work with this id, for example because the user has deleted it. */
 export function withdrawWork(id: string): void {
   pendingWrites.delete(id)
   if (isUnsaved(id)) setUnsaved(unsavedWork.getState().filter((each) => each.id !== id))

@@ -163,8 +163,8 @@ export const lossActions = {
 } satisfies Readonly<Record<string, Action<LossSubject>>>
 
 /**
- * The leader and the running voters after it on the ring, as many as still let the other running voters elect a leader.
- * If those are too few in any case, it is the leader alone. Without a leader, the first running voter takes its place.
+ * The leader and the running voters after it on the ring, as many as the rest can spare and still elect a leader.
+ * If they can spare none, it is the leader alone. Without a leader, the first running voter takes its place.
  */
 export function minorityOf(world: World): readonly ServerId[] {
   const configuration = configurationIn(world)

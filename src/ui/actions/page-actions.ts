@@ -11,7 +11,7 @@ import { plainKey, type Action } from './action'
 
 export interface PageSubject {
   readonly selection: Selection | null
-  /** Whether the page shows the run of its stores. Those of any other page are the hidden sandbox's. */
+  /** Whether the page shows a run. If not, its stores belong to the hidden sandbox. */
   readonly showsRun: boolean
 }
 
@@ -56,7 +56,7 @@ export const pageActions = {
   share: { ...opens('Share, save and open…', 'share'), hint: 'Share' },
   makeLesson: {
     label: 'Make it a lesson',
-    whyNot: ({ showsRun }) => (showsRun ? null : 'This page shows no run that can become one.'),
+    whyNot: ({ showsRun }) => (showsRun ? null : 'This page shows no run to make a lesson from.'),
     run: async (page: Stores) => (await import('./make-lesson')).makeLesson(page),
   },
   options: opens('Options and rules…', 'options'),

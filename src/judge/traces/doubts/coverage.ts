@@ -4,7 +4,7 @@ import type { Knowledge } from '../rules/knowledge'
 import { manyMessages, oneObserver } from './line-order'
 import type { RuleName, Verdict } from '../verdict'
 
-/** Whether it holds for a run, the rules that it limits, and the reason. */
+/** Whether the exemption applies to this run, the rules that it limits, and the reason. */
 type Exemption = readonly [boolean, readonly RuleName[], string]
 
 /** The rules that could not be applied to a run, or only to a part of it, each with the reason. */
@@ -86,12 +86,12 @@ function applyExemptions(run: Knowledge): readonly Exemption[] {
     [
       run.otherFormLine !== null,
       ['applies-wrong-entry'],
-      `to commands that differ from their entry's but may only be in another form than the log has, as at line ${run.otherFormLine}`,
+      `to commands that differ from their entry's, as at line ${run.otherFormLine}, since they may just be written in another form than the log uses`,
     ],
   ]
 }
 
-/** What no rule can see in a run, so that a pass says nothing about it. */
+/** The parts of a run that no rule can check. A passing verdict lists them. */
 export function uncheckedParts(run: Knowledge): readonly string[] {
   const servers = [...run.servers.values()]
   const parts = ['timers, progress and data races']

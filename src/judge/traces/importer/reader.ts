@@ -392,8 +392,8 @@ export class TraceReader {
 }
 
 /**
- * Whether a message that Figure 2 doesn't have may tell of a commit. One of an unknown kind may do that in any way. One of a
- * known kind, such as TimeoutNow or a heartbeat, needs a number other than its term and ids.
+ * Whether a message that is not in Figure 2 may carry a commit index. A message of an unknown kind always may. One of a
+ * known kind, such as TimeoutNow or a heartbeat, may only if it has a number besides its term and ids.
  */
 function mayHideCommit({ kind }: Message, name: string, body: JsonObject): boolean {
   if (kind !== 'other' && kind !== 'Heartbeat') return false

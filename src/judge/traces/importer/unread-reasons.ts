@@ -8,10 +8,10 @@ import type { ImportedSend } from './imported-event'
 import { mappedNames, type Mapping } from './mapping'
 import { fieldsOfKey, normalize } from './spellings'
 
-/** The names of the numbers with which a follower tells its leader where to go on, or repeats the request. */
+/** The names of a reply's numbers that tell the leader where to continue, or that echo its request. */
 const hintName =
   /term$|epoch|index|idx|len(gth)?$|next|last|first|hint|commit|applied|entries|^log|^(me|round|seq)$/
-/** The words with which a refusal says that the log does not match. */
+/** Words in a refusal that mean that the log does not match. */
 const mismatchWords = /conflict|match|inconsisten|prev|missing|short|behind/
 
 /** Doubts that a server has lost an entry, if its refusal has a field that is not read and may give another reason. */

@@ -33,7 +33,7 @@ export function compareCommands(
   return null
 }
 
-/** These bound the memory and the time that forms take. */
+/** These limit the memory and the time that comparing the forms of commands takes. */
 const formLimits = { forms: 100, characters: 200, neighbours: 8 } as const
 
 /**
@@ -41,7 +41,7 @@ const formLimits = { forms: 100, characters: 200, neighbours: 8 } as const
  *
  * A log may hold a command encoded, or wrapped in a client's request, while an `apply` line has it plain. So a difference
  * counts only with evidence that the two are written the same way: the recorder vouches for it, or the first entry of this
- * form was applied as it is, or the applied command is that of an entry nearby. That both have one form is no evidence,
+ * form was applied as it is, or the applied command is that of an entry nearby. Having the same form is no evidence,
  * since an encoding may keep it. Without evidence, the verdict says that they were not compared.
  */
 export function compareWithEntry(

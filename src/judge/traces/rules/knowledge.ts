@@ -133,7 +133,7 @@ export class ServerFacts {
   commitBound = -1
   /** The highest index that it may have committed as a leader, with the term that it led. */
   ownCommit: Position | null = null
-  /** It has got a message that may tell of a commit in a way that is not read. */
+  /** It has received a message that may announce a commit in a field that the judge doesn't read. */
   mayKnowMoreCommits = false
   /** The server may have any entry up to this index, from a snapshot or from entries that the trace only counts. */
   mayHaveUpTo = -1
@@ -320,7 +320,7 @@ export class Knowledge {
     )
   }
 
-  /** True if an `apply` line names an index before the first entry, so the state machine may count from lower than the log. */
+  /** True if an `apply` line names an index before the first entry, so the state machine may start counting lower than the log does. */
   get appliesBeforeLog(): boolean {
     const origin = this.origin ?? 0
     if (origin < 0 || this.vouches.includes('applies-as-logged')) return false

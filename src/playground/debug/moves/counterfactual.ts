@@ -129,7 +129,7 @@ function add(run: Run, record: WorldRecord): RecordedStep {
   return step
 }
 
-/** A message whose drop is left out flies on. A link that drops its next message counts this one all the same. */
+/** A message whose drop is left out stays in flight. It still uses up a “Drop the next message”, so that no other one is lost instead. */
 function* spareMessage(run: Run, omitted: readonly WorldRecord[]): Generator<RecordedStep, void> {
   for (const record of omitted) {
     if (record.type !== 'discard') continue

@@ -28,7 +28,7 @@ export function createTravel(context: DebuggerContext): Travel {
   function backToPresent(): void {
     going++
     const { moment, stop } = context.state()
-    // The user leaves the hit behind. Only a step that was asked for ends a few events after its hit.
+    // The user leaves the breakpoint's hit, so it is cleared. The stop of a requested step stays, because such a step always ends a few events later.
     const isLeft = moment !== null && stop !== null && stop.interruptsPlay !== false
     if (isLeft && stop.event < tree.last(context.live).count) context.change({ stop: null })
     context.show(null)

@@ -1,4 +1,4 @@
-// A recording has no clicks, and "Cut both ways" is one record for each direction. This finds the clicks again.
+// A recording doesn't store clicks: "Cut both ways" is one record for each direction. This file groups the records by click again.
 import { isBetweenServers } from '../../../core/explain/network-words'
 import { digest } from '../../../core/lib/digest'
 import { defaultLinks, endsOf, linkKey, type LinkRules } from '../../../core/server/links'
@@ -26,13 +26,13 @@ export function linkActs<T extends Change>(
   const isRule = changeOf(before, first.after) === 'rule'
   // A record that cuts or heals several directions is a click of its own.
   const several = changes.findIndex((change) => changedCuts(change).length > 1)
-  const sums = (several < 0 ? changes : changes.slice(0, several)).map(({ after }) => ({
+  const combined = (several < 0 ? changes : changes.slice(0, several)).map(({ after }) => ({
     before,
     after,
   }))
-  const partition = isRule ? -1 : sums.findIndex((sum) => isPartition(sum, world))
-  const other = sums.findLastIndex((sum) =>
-    isRule ? isOfOneRule(sum) : isOfOneLink(changedCuts(sum)) || isIsolation(sum, world),
+  const partition = isRule ? -1 : combined.findIndex((change) => isPartition(change, world))
+  const other = combined.findLastIndex((change) =>
+    isRule ? isOfOneRule(change) : isOfOneLink(changedCuts(change)) || isIsolation(change, world),
   )
   const length = Math.max(0, partition < 0 ? other : partition) + 1
   return [changes.slice(0, length), ...linkActs(changes.slice(length), world)]

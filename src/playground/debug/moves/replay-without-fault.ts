@@ -15,13 +15,13 @@ import { isTimeoutByHand, type WholeAct } from './whole-act'
 /** A replay ends once it has this many more events than the recording, which may have left out hours. */
 const maxAddedEvents = 50_000
 
-/** Whether an event is one that Why may leave out: a fault, another act but a command, or a timeout by hand. */
+/** Whether an event is one that Why may leave out: a fault, a timeout by hand, or any other act that is not a command. */
 export function isReplayedByWhy(event: number, { plot }: Timeline): boolean {
   return factsAt(plot, event).some((fact) => isIntervention(fact) || isTimeoutByHand(fact))
 }
 
 /**
- * Like `replayWithout`, but it is the run by which Why proves a cause. `left` is the act's first event. The report counts
+ * Like `replayWithout`, but it makes the same run that Why uses to prove a cause. `left` is the act's first event. The report counts
  * only the user's acts.
  */
 export function* replayWithoutFault(

@@ -8,7 +8,7 @@ import { between } from '../../story/timeline/event-list'
 import { plotAt, type PlotVersions } from '../../story/timeline/plot-versions'
 import { linkActs } from './link-acts'
 
-/** All that one click of the user has done. A replay leaves out all of its events, or none. */
+/** Everything that one click of the user has done. A replay leaves out all of its events, or none. */
 export interface WholeAct {
   /** In their order. */
   readonly events: readonly number[]
@@ -47,7 +47,7 @@ export async function wholeActAt(
   return { events: act.map((fact) => fact.event), title: `${title}.` }
 }
 
-/** Such a timeout stands in for a timer, which a fault may have let run out. */
+/** A timeout by hand stands in for a timer that might have run out anyway, because of a fault. */
 export function isTimeoutByHand({ type, isAct }: Fact): boolean {
   return isAct && (type === 'vote' || type === 'stuck')
 }

@@ -21,7 +21,7 @@ export interface LinkWords {
   readonly explains?: string
 }
 
-/** What a link says of its event, or of the whole act that ends there. Null if the event is no longer stored. */
+/** A link's words for its event, or for the whole act that ends there. Null if the event is no longer stored. */
 export async function linkWordsAt(
   { cluster, branch: { id, timeline } }: Pick<Trial, 'cluster' | 'branch'>,
   event: number,

@@ -16,7 +16,7 @@ export const notes = {
   needlessTimeout: 'This timer was fired by hand. Without that, a timer runs out all the same.',
 }
 
-/** The note of a search that has found nothing, and has tried no event before `start`. */
+/** The note for a search that has found nothing. `start` is the first event that it has tried. */
 export function notFound(note: 'unexplained' | 'noMistake', start: number): string {
   return start > 1 ? `${notes[note]} Events before ${grouped(start)} were not tried.` : notes[note]
 }

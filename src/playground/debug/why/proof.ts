@@ -48,7 +48,7 @@ export function isTooFarBack({ start }: Trial, fault: number, effect: Fact): boo
   return fault < start || effect.event - fault > maxReplayedEvents
 }
 
-/** Whether a fault is the crash of the leader that a candidate has missed. */
+/** Whether the effect is a candidacy, and the fault is the crash of that candidate's last leader. */
 export function isLeadersCrash(fault: Fact | undefined, effect: Fact): boolean {
   if (effect.type !== 'vote' || effect.news.type !== 'candidacy') return false
   return fault?.type === 'crash' && fault.leader === effect.news.lastLeader
@@ -89,10 +89,10 @@ export async function decidingCause(
   const { event } = outcome
   const lastEvent = (test: (fact: Fact) => boolean) =>
     lastFact(trial.branch.timeline.plot, event - 1, test)?.event ?? trial.start - 1
-  async function search(since: number, probe: Probe, isReal: boolean, after = 0) {
+  async function search(since: number, probe: Probe, happensInRealRun: boolean, after = 0) {
     const recent = await recentSuspects(trial, event, since)
     const suspects = recent.filter(({ fact }) => fact.event > after)
-    const cause = await firstProved(createReplays(trial, probe, isReal), suspects)
+    const cause = await firstProved(createReplays(trial, probe, happensInRealRun), suspects)
     if (typeof cause !== 'object') return undefined
     const isStart = [cause.suspect, ...cause.others].some(({ fact }) => fact.event === started)
     return isStart ? undefined : cause
@@ -149,7 +149,7 @@ async function firstProved(
 }
 
 /**
- * Two faults that each have an effect hide each other, because the effect stays without either. So this leaves out
+ * Two faults that each cause the effect hide each other, because the effect stays if only one is left out. So this leaves out
  * more and more suspects until the run changes, and then puts back those that play no part. Empty if it never changes.
  */
 async function provedTogether(

@@ -28,41 +28,40 @@ interface Variant {
 
 /** The replays of one search. Each leaves out some suspects, and looks for the same probe. */
 export interface Replays {
-  /** Whether the run goes otherwise without these suspects, and not by chance. False beyond the search's limit. */
+  /** Whether leaving out these suspects changes the outcome, and not just by chance. False beyond the search's limit. */
   differsWithout(suspects: readonly Suspect[]): Promise<boolean>
   isAtLimit(): boolean
 }
 
-/** A search tries suspects as long as together they lie no more than this many events back. */
+/** The most events that a search replays, summed over its suspects. */
 export const maxReplayedEvents = 20_000
 /** This many elections in a row may fail by chance. */
 const splitVotes = 4
 
-/** `isReal` says whether the probe happens in the real run. */
-export function createReplays(trial: Trial, probe: Probe, isReal: boolean): Replays {
+export function createReplays(trial: Trial, probe: Probe, happensInRealRun: boolean): Replays {
   const differences = new Map<string, boolean>()
   /** Replays without several suspects have a limit of their own, because the others may have used up theirs. */
   const replayed = { alone: 0, together: 0 }
   let isAtLimit = false
 
-  async function goes(variant: Variant, happens: boolean): Promise<boolean> {
+  async function hasOutcome(variant: Variant, happens: boolean): Promise<boolean> {
     const outcome = await happensIn(trial, variant, probe)
     isAtLimit ||= outcome === 'tooLong'
     return outcome === happens
   }
 
   /**
-   * Whether a difference is the omission's: a replay that keeps everything must go as the real run did. If chance may
-   * have made the difference, other seeds must make it too.
+   * Whether the omission has caused a difference. A replay that keeps everything must match the real run. If chance may
+   * have caused the difference, it must also appear with other seeds.
    */
   async function isConfirmed(suspects: readonly Suspect[], variant: Variant): Promise<boolean> {
     const control = { ...variant, omitted: [] }
-    if (!(await goes(control, isReal))) return false
+    if (!(await hasOutcome(control, happensInRealRun))) return false
     const chances = suspects.map((each) => changesChance(trial, each, probe.event))
     if (!(await Promise.all(chances)).includes(true) && probe.isRace !== true) return true
     for (const reseed of [1, 2, 3]) {
-      if (!(await goes({ ...control, reseed }, isReal))) return false
-      if (!(await goes({ ...variant, reseed }, !isReal))) return false
+      if (!(await hasOutcome({ ...control, reseed }, happensInRealRun))) return false
+      if (!(await hasOutcome({ ...variant, reseed }, !happensInRealRun))) return false
     }
     return true
   }
@@ -78,7 +77,8 @@ export function createReplays(trial: Trial, probe: Probe, isReal: boolean): Repl
       isAtLimit = true
       return false
     }
-    const differs = (await goes(variant, !isReal)) && (await isConfirmed(suspects, variant))
+    const differs =
+      (await hasOutcome(variant, !happensInRealRun)) && (await isConfirmed(suspects, variant))
     differences.set(omitted.join(' '), differs)
     return differs
   }
@@ -86,7 +86,7 @@ export function createReplays(trial: Trial, probe: Probe, isReal: boolean): Repl
   return { differsWithout, isAtLimit: () => isAtLimit }
 }
 
-/** Another pace reorders messages. Where messages are lost at random, any fault but the loss itself loses other ones. */
+/** A change of pace reorders messages. With random loss, leaving out any fault but the loss itself changes which messages are lost. */
 async function changesChance(
   { cluster, branch }: Trial,
   { fact, events }: Suspect,

@@ -184,7 +184,7 @@ function causesOfStepDown(resignation: Resignation, past: Past): readonly Cause[
   const { server, term, because, sender } = resignation
   if (because === 'quorumLost') return faultsAround(past, server)
   if (because === 'removed') return ['members']
-  // A term may have several candidates. The sender is one of them, or has the term from the one that it has chosen.
+  // A term may have several candidates. The sender is one of them, or has learned the term from the one that it follows or voted for.
   const raft = world.servers[sender]?.server?.raft
   const chosen = [
     sender,

@@ -250,7 +250,7 @@ export interface Crash {
   readonly lastWrite: Operation | null
 }
 
-/** A server stops at what cannot happen in Raft: a second leader of its term, or the replacement of a committed entry. */
+/** A server stops itself when it sees something that Raft rules out: a second leader of its term, or the replacement of a committed entry. */
 export type SelfStop =
   | { readonly type: 'secondLeader'; readonly leader: ServerId; readonly term: number }
   | { readonly type: 'committedEntry'; readonly leader: ServerId; readonly index: number }

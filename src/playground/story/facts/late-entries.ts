@@ -7,7 +7,7 @@ import { note, remember, type Observer, type StepObserver } from './observer'
 
 /**
  * Notes the refusal of an old leader's late message: one that the user has released, or one with commands that was sent
- * before another leader won. Other refusals are no news, because the sender's step-down tells their reason.
+ * before another leader won. Other refusals are left out, because the sender's step-down explains them.
  */
 export function afterRefusal(
   observer: StepObserver,

@@ -25,7 +25,7 @@ const limits = {
   searchSteps: 2000,
   /** A branch can continue from any of these windows. */
   windows: 32,
-  /** Beyond this many wrong answers, the first and the latest are kept. */
+  /** The most wrong answers that are kept: the very first one, and the latest ones. */
   wrong: 100,
 }
 

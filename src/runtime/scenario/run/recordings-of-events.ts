@@ -43,7 +43,7 @@ export const recordingsOfEvents = weakMemoize(({ lines }: Scenario): Recordings 
     if (back !== undefined) {
       const doubt = { line: back.line, column: 1, sentence: unclear }
       if (used.size > 1) error ??= doubt
-      // The steps may also look back beside a leftover recording, and links to such lessons must still open.
+      // This is no error, because one lesson may go back in its own run and have a leftover recording. Its links must still open.
       else if (unused !== undefined && events.some(goesBackToUnshown)) misfit ??= doubt
     }
     if (unused !== undefined && used.size > 0)

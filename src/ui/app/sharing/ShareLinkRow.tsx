@@ -31,7 +31,7 @@ interface ShareLinkRowProps extends WordsProps {
   readonly extent: Extent
 }
 
-/** The link to a run, and the fields of its title and note. A run that is too long for a link has them for its file. */
+/** The link to a run, and the fields of its title and note. The fields stay if the run is too long for a link, because its file uses them too. */
 export function ShareLinkRow({ shown, extent, words, onWords }: ShareLinkRowProps) {
   const made = useShareLink(shown, extent)
   useSpoken(stateWords(made))

@@ -41,7 +41,7 @@ function draw(element: Element, parent: SVGElement, clip: DOMRect): void {
     const isSeen = style.visibility === 'visible'
     if (isSeen) drawBox(rect, style, zoomOf(element), into)
     const clips = style.overflowX !== 'visible'
-    const content = clips && hasMore(element) ? clippedGroup(rect, into) : into
+    const content = clips && overflows(element) ? clippedGroup(rect, into) : into
     const inside = clips ? rect : clip
     for (const child of shownChildren(element).toSorted((a, b) => layerOf(a) - layerOf(b))) {
       if (child instanceof Element) draw(child, content, inside)
@@ -59,7 +59,7 @@ function isOutside(rect: DOMRect, clip: DOMRect): boolean {
   return isBeside || (rect.height > 0 && (rect.bottom <= clip.top || rect.top >= clip.bottom))
 }
 
-function hasMore({ scrollWidth, scrollHeight, clientWidth, clientHeight }: Element): boolean {
+function overflows({ scrollWidth, scrollHeight, clientWidth, clientHeight }: Element): boolean {
   return scrollWidth > clientWidth || scrollHeight > clientHeight
 }
 

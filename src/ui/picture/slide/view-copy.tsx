@@ -1,6 +1,6 @@
 import styles from './SlidePicture.module.css'
 
-/** A part of the page as it looked at one moment. It is in no document. */
+/** A part of the page as it looked at one moment. It is not attached to the page. */
 export interface ViewCopy {
   readonly element: Element
   readonly width: number
