@@ -113,6 +113,8 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
+            // A name matches by a part, as in the end-to-end tests.
+            locators: { exact: false },
             provider: playwright({ launchOptions: testLaunchOptions() }),
             instances: [{ browser: 'chromium' }],
           },
