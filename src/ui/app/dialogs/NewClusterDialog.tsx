@@ -32,7 +32,7 @@ function NewClusterForm({ onClose }: FormProps) {
       <p className={styles.text}>
         {hasOwnRun(viewStore.getState().route)
           ? 'This begins a new cluster on this page. Your sandbox stays as it is.'
-          : 'This deletes your cluster with all its data. The new one keeps your options and rules.'}
+          : 'This deletes your cluster with its data, unless you have named its branch. Other branches stay. The new one keeps your options and rules.'}
       </p>
       <div className={styles.row}>
         <label htmlFor="new-servers">Servers, 1 to 9</label>
