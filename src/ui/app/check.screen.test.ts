@@ -55,15 +55,16 @@ it.each([
   await becomes(boxes, [text])
 })
 
-it('a text that is not yet checked is still in its box after a reload', async () => {
+it('a text that is not yet checked is still in its box in a new tab', async () => {
   const app = await openApp('#/check')
   await app.user.type(await one('textarea'), 'half a trace')
   app.close()
+  sessionStorage.clear()
   await openApp(null)
   await becomes(boxes, ['half a trace'])
 })
 
-it('a mapping that is not yet applied stays with its trace after a reload', async () => {
+it('a mapping that is not yet applied stays with its trace in a new tab', async () => {
   replaceGlobal('fetch', async () => new Response(sample.replaceAll('voteGranted', 'xyz')))
   const app = await openApp('#/trace?file=a.jsonl')
   await sees('Replace each <placeholder>.')
@@ -71,6 +72,7 @@ it('a mapping that is not yet applied stays with its trace after a reload', asyn
   expect(textOf()).not.toContain('Replace each')
   await app.user.paste('{"voteGranted": xyz')
   app.close()
+  sessionStorage.clear()
 
   const other = await openApp('#/trace?file=b.jsonl')
   await becomes(boxes, [expect.stringContaining('<xyz>')])
