@@ -4,12 +4,13 @@ import { fileURLToPath } from 'node:url'
 const screen = 'ui/playground/screen/Screen.tsx'
 const talk = 'ui/playground/talk/TalkPage.tsx'
 const storyMoves = 'playground/debug/moves/story-moves.ts'
-const sandbox = [
+const screenParts = [
   screen,
   storyMoves,
   'ui/playground/debugger/RuleBand.tsx',
   'ui/playground/debugger/StopBand.tsx',
 ]
+const sandbox = [...screenParts, 'ui/picture/stage/world/Flow.tsx']
 const link = ['ui/app/sharing/LinkPage.tsx', 'playground/debug/branches/open-branches.ts']
 const readLink = 'playground/sharing/read-run-link.ts'
 const readFile = 'playground/sharing/share-run.ts'
@@ -21,7 +22,7 @@ const commonPages = {
   lesson: ['ui/course/lesson/LessonPage.tsx'],
   lessons: ['ui/course/pages/LearnPage.tsx'],
   sandbox,
-  run: [...sandbox, ...link, readLink],
+  run: [...screenParts, ...link, readLink],
   demo: [talk, ...link, 'ui/app/sharing/open-demo.ts'],
 }
 
@@ -50,7 +51,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', storyMoves, ...link, readLink],
 }
 
-/** What the pages without the sandbox import is cut out of its file, so that they don't wait for React Flow. */
+/** What the pages without the sandbox import is cut out of its file, so that they don't wait for the rest of it. */
 const other = Object.values(pages)
   .filter((files) => !files.includes(screen))
   .flat()

@@ -31,7 +31,7 @@ const visits = {
   lesson: { hash: '#/learn/figure-8/4', ready: lesson, budgetKb: 460 },
   // The small parts of the screen load while the servers start, and on a busy machine all of them arrive first.
   sandbox: { hash: '#/sandbox', ready: ['.react-flow [data-status=up]'], budgetKb: 650 },
-  'shared run': { hash: runLink, ready: pastRun, budgetKb: 500 },
+  'shared run': { hash: runLink, ready: pastRun, budgetKb: 490 },
 } satisfies Readonly<Record<string, VisitPlan>>
 type Visit = keyof typeof visits
 

@@ -3,6 +3,7 @@ import { createElement, type ReactNode } from 'react'
 import { isLinked, isTalk, type Page, type PageName, type PageNamed } from '../../route'
 import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
+import { LazyFlow } from '../picture/stage/world/lazy-flow'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
 import { openAnyFile } from './sharing/open-any-file'
@@ -50,10 +51,17 @@ export interface PageView<Name extends PageName> {
   readonly draw: (route: PageNamed<Name>, firstRun: FirstRun | null) => ReactNode
 }
 
+/** Someone who comes to use the sandbox can drag its servers from the first frame on. */
+const screenWithFlow: LazyPart = {
+  async preload() {
+    await Promise.all([Screen.preload(), LazyFlow.preload()])
+  },
+}
+
 const panels: PageView<'sandbox' | 'debug'> = {
   hasCluster: true,
   canPresent: true,
-  part: Screen,
+  part: screenWithFlow,
   needsOwnCluster: true,
   key: 'panels',
   draw: (route) => (isTalk(route) ? <TalkPage /> : <Screen />),
@@ -63,7 +71,7 @@ const panels: PageView<'sandbox' | 'debug'> = {
 const views: { readonly [Name in PageName]: PageView<Name> } = {
   intro: {
     part: null,
-    next: [CourseLessonPage, Screen],
+    next: [CourseLessonPage, screenWithFlow],
     needsOwnCluster: true,
     draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
   },

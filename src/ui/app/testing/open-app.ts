@@ -17,6 +17,7 @@ import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { StoresContext, type Stores } from '../../parts/stores'
+import { LazyFlow } from '../../picture/stage/world/lazy-flow'
 import { App } from '../App'
 import type { Places } from '../places/open-places'
 import { ShownRun } from '../places/ShownRun'
@@ -68,6 +69,8 @@ export async function openApp(
   address: string | null,
   options: AppOptions = {},
 ): Promise<OpenedApp> {
+  // Otherwise the servers are drawn anew in the middle of a test.
+  await LazyFlow.preload()
   const usual =
     options.isPhone === true ? { width: 390, height: 844 } : { width: 1440, height: 900 }
   setViewport(options.size ?? usual)

@@ -5,7 +5,7 @@ import { openApp, type OpenedApp } from '../../app/testing/open-app'
 import { PictureContext, usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { ShownCommands } from '../commands/ShownCommands'
 import { Rows } from '../rows/Rows'
-import { Stage } from '../stage/world/Stage'
+import { Stage } from '../stage/world/WorldStage'
 import { StepMarks } from '../stage/world/StepMarks'
 
 type Part = PictureSpec['parts'] extends ReadonlySet<infer Name> ? Name : never

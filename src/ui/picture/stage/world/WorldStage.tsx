@@ -1,4 +1,4 @@
-import { useContext, useMemo, useState, type PropsWithChildren } from 'react'
+import { Suspense, useContext, useMemo, useState, type PropsWithChildren } from 'react'
 
 import { modeOf } from '../../../../route'
 import { usePicture } from '../../../parts/picture-context'
@@ -7,6 +7,7 @@ import { useFrameStore } from '../../../parts/use-frame-store'
 import { ClientLetters } from '../../commands/ClientLetters'
 import { StepContext } from '../../layout/stage-context'
 import { FixedStage } from '../FixedStage'
+import { LazyFlow } from './lazy-flow'
 import { Captions } from '../server/Captions'
 import { StageFrame } from '../StageFrame'
 import { LinkList } from './LinkList'
@@ -19,7 +20,7 @@ interface WorldStageProps extends PropsWithChildren {
 }
 
 /** The stage of the cluster in the stores. Its children draw it. */
-export function WorldStage({ isOnSlide, hasCaptions, children }: WorldStageProps) {
+function WorldStage({ isOnSlide, hasCaptions, children }: WorldStageProps) {
   const ring = useWorldRing(isOnSlide)
   const hasLinks = usePicture().parts.has('links')
   // A lesson has other servers than those that the user has placed.
@@ -32,6 +33,22 @@ export function WorldStage({ isOnSlide, hasCaptions, children }: WorldStageProps
       {children}
       {hasLinks && <LinkList onFocus={setFocusedLink} />}
     </StageFrame>
+  )
+}
+
+/** The ring of the sandbox: servers, links, faults and messages. */
+export function Stage() {
+  const fixed = (
+    <FixedStage Card={CardLoader}>
+      <ClientLetters />
+    </FixedStage>
+  )
+  return (
+    <WorldStage isOnSlide={false} hasCaptions={false}>
+      <Suspense fallback={fixed}>
+        <LazyFlow />
+      </Suspense>
+    </WorldStage>
   )
 }
 

@@ -19,24 +19,14 @@ import { BusyLinks, CardLoader } from './Traffic'
 import { useStage } from '../../layout/stage-context'
 import type { StageLayout } from '../../layout/stage-layout'
 import { useMoving } from './use-moving'
-import { WorldStage } from './WorldStage'
 
 const nodeTypes = { server: ServerNode }
 
 /** Up to this many pixels, a press is a click and not a drag. */
 const clickDistance = 4
 
-/** The ring of the sandbox: servers, links, faults and messages. */
-export function Stage() {
-  return (
-    <WorldStage isOnSlide={false} hasCaptions={false}>
-      <Flow />
-    </WorldStage>
-  )
-}
-
 /** The stage in React Flow, which drags, zooms and pans it. Without zoom, all of it is in view. */
-function Flow() {
+export function Flow() {
   const { viewStore } = useStores()
   const { layout } = useStage()
   const { sides, handlers } = useMoving()
