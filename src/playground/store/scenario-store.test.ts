@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
 
 import { stubStorage, type FakeStorage } from '../../runtime/storage/testing/fake-storage'
 
@@ -24,6 +24,9 @@ async function reload(cluster = 'main') {
 beforeEach(() => {
   storage = stubStorage()
 })
+
+// Test files share their modules, and the last page's store would go on saving in the next file.
+afterAll(() => void vi.resetModules())
 
 describe('a scenario that was typed', () => {
   it('is there after a reload', async () => {
