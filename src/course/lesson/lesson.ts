@@ -24,7 +24,7 @@ import {
   type Target,
 } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
-import { legacyParts } from './legacy-pictures'
+import { defaultParts } from './default-parts'
 
 /** A scenario with words in it: what the learner reads, is asked, and sees between the sentences. */
 export interface Lesson extends LessonHead {
@@ -171,7 +171,7 @@ export function goalOf(scenario: Scenario): Goal | null {
 
 function stepsOf(scenario: Scenario): readonly LessonStep[] {
   const steps: LessonStep[] = []
-  let parts: ReadonlySet<PicturePart> = new Set([...usualParts, ...legacyParts(scenario)])
+  let parts: ReadonlySet<PicturePart> = new Set([...usualParts, ...defaultParts(scenario)])
   let linkLabels: LinkRules | undefined
   let skip: string | null = null
   let section: string | null = null

@@ -25,7 +25,7 @@ node S2 term=1 vote=S1 log=1:x~1 commit=1; node S3 term=1 vote=S1 log=1:x~1 comm
 
 /** The picture of a lesson's only step. `after` are the lines below its sentence. */
 async function pictureOf(before: string, after = '', sentence = 'Look.') {
-  // Without a `show` line, the text would get the pictures of 0.2.0.
+  // Without a `show` line, the text would get the default parts.
   const text = `show ring logs; ${before}; say "${sentence}"; ${after}`
   const lesson = parseLesson(text.replaceAll('; ', '\n'))
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))

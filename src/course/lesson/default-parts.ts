@@ -2,12 +2,11 @@ import type { PicturePart } from '../../runtime/scenario/language/picture-parts'
 import { statementsOf, type Scenario, type Statement } from '../../runtime/scenario/language/syntax'
 
 /**
- * The parts that 0.2.0 drew by itself, for a lesson that may have been written for it. That version had no `show`
- * line, and chose these parts from the text. Links hold whole lessons and can't be mended, so the rules must not
- * change. A text with any newer line chooses its own parts, and gets none.
+ * The parts that a lesson draws if it doesn't choose its own. They follow from its text. Links hold whole lessons and
+ * can't be mended, so these rules must not change.
  */
-export function legacyParts(scenario: Scenario): readonly PicturePart[] {
-  if (!isLegacyText(scenario)) return []
+export function defaultParts(scenario: Scenario): readonly PicturePart[] {
+  if (choosesOwnParts(scenario)) return []
   const parts: PicturePart[] = []
   const servers = statementsOf(scenario, 'cluster', 'spare').flatMap((each) => each.servers)
   const sentences = statementsOf(scenario, 'say', 'ask')
@@ -19,9 +18,9 @@ export function legacyParts(scenario: Scenario): readonly PicturePart[] {
   return parts
 }
 
-/** Whether a text has none of the lines that were added after 0.2.0. */
-export function isLegacyText(scenario: Scenario): boolean {
-  return statementsOf(scenario, 'show', 'hide', 'step', 'skip', 'pick').length === 0
+/** Any of these lines counts, because no lesson that has one was ever drawn with the default parts. */
+export function choosesOwnParts(scenario: Scenario): boolean {
+  return statementsOf(scenario, 'show', 'hide', 'step', 'skip', 'pick').length > 0
 }
 
 /** Clients read or retry, and the few servers leave room for their history. A puzzle needs that room for its moves. */

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 
 import { usualParts } from '../../runtime/scenario/language/picture-parts'
 import { lessonFiles, readLesson } from './course'
-import { isLegacyText } from './legacy-pictures'
+import { choosesOwnParts } from './default-parts'
 
 /** A lesson exactly as 0.2.0 had it. Teachers began their own from these. */
 const textIn020 = (name: string) =>
@@ -73,6 +73,6 @@ it.each([
 })
 
 it('every lesson of the course chooses its own parts', () => {
-  const legacy = lessonFiles.filter((file) => isLegacyText(readLesson(file).scenario))
-  expect(legacy.map(({ name }) => name)).toEqual([])
+  const others = lessonFiles.filter((file) => !choosesOwnParts(readLesson(file).scenario))
+  expect(others.map(({ name }) => name)).toEqual([])
 })
