@@ -7,7 +7,7 @@ import { builtAnswer } from './answers'
 import { readLesson } from './course'
 import { courseText } from './course-text'
 import type { Answer, Lesson, Question } from './lesson'
-import { findPublishedAnswer, inPrintedOrder, withRetiredAnswer } from './published-answers'
+import { inPrintedOrder, withRetiredAnswer } from './published-answers'
 
 /**
  * A number names a test of the first edition, and `b7` one of the second. A class shares a seed, and answers are stored
@@ -27,8 +27,8 @@ export interface ExamQuestion {
   readonly teaching: string
 }
 
-/** For each question's name, the ids of what was chosen or marked. The first release of the test stored words. */
-export type Responses = Readonly<Record<string, readonly (number | string)[]>>
+/** For each question's name, the ids of what was chosen or marked. */
+export type Responses = Readonly<Record<string, readonly number[]>>
 
 /** The kinds in the order of the course, and the lesson of each. */
 const topics = {
@@ -156,11 +156,7 @@ export function answerIds({ answersById }: ExamQuestion, answer: Answer): number
 /** The answer that was given. Null if there is none, or if the stored one is unknown: the question is then open. */
 export function answerTo(asked: ExamQuestion, responses: Responses): Answer | null {
   const { name, question, answersById } = asked
-  const found = responses[name]?.map((stored) =>
-    typeof stored === 'number'
-      ? answersById[stored]
-      : findPublishedAnswer(name, answersById, stored),
-  )
+  const found = responses[name]?.map((id) => answersById[id])
   if (found === undefined || found.includes(undefined)) return null
   const given = question.answers.filter((each) => found.includes(each))
   return question.isBuilt ? builtAnswer(question, given) : (found[0] ?? null)

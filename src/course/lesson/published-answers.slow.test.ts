@@ -6,6 +6,7 @@ import { readLesson } from './course'
 import { courseText } from './course-text'
 import { answerTo, examQuestions, type ExamQuestion, type ExamSeed } from './exam'
 import { answerWords, type Answer, type Question } from './lesson'
+import { idsOfWords } from './published-answers'
 
 /**
  * Each line is a question of the test's first release: a seed, a name, and the answers in the order of their ids. A plus
@@ -43,7 +44,9 @@ function questionNamed(name: string): ExamQuestion {
 
 /** The one answer that a stored id or text chooses or marks. */
 function resolve(asked: ExamQuestion, stored: number | string): Answer | null {
-  const given = answerTo(asked, { [asked.name]: [stored] })
+  const { name, answersById } = asked
+  const ids = typeof stored === 'number' ? [stored] : idsOfWords(name, answersById, [stored])
+  const given = ids && answerTo(asked, { [name]: ids })
   return given?.marked?.[0] ?? given
 }
 

@@ -7,8 +7,21 @@ import { answerWords, type Answer } from './lesson'
  * words. They stay as they are when an answer is reworded.
  */
 
-/** The answer that had these words; undefined if none had. `answersById` are those of the question with this name. */
-export function findPublishedAnswer(
+/**
+ * The ids of the answers that had these words. Null if any of the words are unknown. `answersById` are those of the
+ * question with this name.
+ */
+export function idsOfWords(
+  name: string,
+  answersById: readonly Answer[],
+  words: readonly string[],
+): number[] | null {
+  const answers = words.map((each) => findPublishedAnswer(name, answersById, each))
+  if (!answers.every((answer) => answer !== undefined)) return null
+  return answers.map((answer) => answersById.indexOf(answer))
+}
+
+function findPublishedAnswer(
   name: string,
   answersById: readonly Answer[],
   words: string,

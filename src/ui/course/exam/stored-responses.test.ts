@@ -72,6 +72,16 @@ it('answers that were stored by their words count beside new ones', () => {
   expect(results).toEqual([true, true, false])
 })
 
+it('answers that were stored by their words are read as ids', () => {
+  stubStorage({
+    'raft-exam/1': {
+      'one-by-one': ['Only progress: some work may never finish'],
+      'count-old-copies': ['the wording of no release'],
+    },
+  })
+  expect(openResponses(1).read()).toEqual({ 'one-by-one': [3] })
+})
+
 describe.each([chosen, built])('$name', (asked) => {
   it.each([
     ['raft-exam/1', ['the wording of the last release']],

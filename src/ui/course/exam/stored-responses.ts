@@ -7,6 +7,7 @@ import {
   type Responses,
 } from '../../../course/lesson/exam'
 import { answerWords, type Answer } from '../../../course/lesson/lesson'
+import { idsOfWords } from '../../../course/lesson/published-answers'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { openStoredWork } from '../../../runtime/storage/stored-work'
@@ -19,7 +20,7 @@ export function openResponses(seed: ExamSeed) {
   })
   const words = openStored(storageKeys.examWords)
   const name = String(seed)
-  const read = (): Responses => ({ ...words.read(name), ...ids.read(name) })
+  const read = (): Responses => ({ ...fromWords(seed, words.read(name)), ...ids.read(name) })
   return {
     read,
     /** Only the first answer counts, also if another tab has given it. */
@@ -39,6 +40,20 @@ export function openResponses(seed: ExamSeed) {
       return () => subscriptions.forEach((unsubscribe) => unsubscribe())
     },
   }
+}
+
+/** Converts what the first release of the test has stored. A question with unknown words stays open. */
+function fromWords(
+  seed: ExamSeed,
+  stored: Readonly<Record<string, readonly string[]>> | null,
+): Responses {
+  if (stored === null) return {}
+  const entries = examQuestions(seed).flatMap(({ name, answersById }) => {
+    const words = stored[name]
+    const ids = words === undefined ? null : idsOfWords(name, answersById, words)
+    return ids === null ? [] : [[name, ids] as const]
+  })
+  return Object.fromEntries(entries)
 }
 
 /** The questions and the given answers in words, for a person to read. */
