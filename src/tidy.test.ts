@@ -124,7 +124,7 @@ const isDeterministic = (path: string) => isInFolders(path, deterministicFolders
 const isPure = (path: string) => isDeterministic(path) && !path.startsWith('src/runtime/adapters/')
 /** The code that runs a scenario may await the cluster that it drives, but nothing else. */
 const mayAwait = (path: string) =>
-  /^src\/(runtime\/scenario\/(run|from-run\/(run-|write-))|course\/lesson\/puzzle-solution)/.test(
+  /^src\/(runtime\/scenario\/(run|from-run\/(run-|write-))|course\/lesson\/(puzzle-solution|simulated-attempt))/.test(
     path,
   )
 /** End-to-end tests and the npm package run on Node, around the page. */

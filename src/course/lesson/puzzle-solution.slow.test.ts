@@ -6,7 +6,8 @@ import { serverId } from '../../core/raft/index'
 import { playRandomly, startTrial } from '../testing/break-it-claims'
 import { lessonFiles, readLesson } from './course'
 import { hasHeld, progressIn } from './puzzle'
-import { judgeSolution, startAttempt } from './puzzle-solution'
+import { judgeSolution } from './puzzle-solution'
+import { startAttempt } from './simulated-attempt'
 import { codesIn, solutionLink } from './solution-link'
 
 const puzzles = lessonFiles.flatMap((file) => {

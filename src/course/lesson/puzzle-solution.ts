@@ -1,15 +1,11 @@
 import { queryOf } from '../../route'
-import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
-import type { RecordedStep } from '../../core/world/recorded-step'
-import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
-import { scenarioHeader } from '../../runtime/scenario/run/first-world'
-import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
 import { fileText, lessonFiles, readLesson } from './course'
 import type { Goal, Lesson } from './lesson'
 import { publishedPuzzle } from './published-goals'
-import { hasHeld, progressIn, type Progress } from './puzzle'
+import { hasHeld } from './puzzle'
 import { boardMoves, numberWrite } from './puzzle-moves'
+import { startAttempt } from './simulated-attempt'
 import { checksum, maxCodes } from './solution-link'
 
 export type SolutionVerdict =
@@ -80,37 +76,4 @@ async function replay(lesson: Lesson, goal: Goal, codes: readonly string[]): Pro
   const isSolved = hasHeld(goal.condition, attempt.start, attempt.steps)
   const failure = isSolved ? null : (impossible ?? lost ?? 'The moves end before the goal.')
   return { lesson, goal, moments, failure }
-}
-
-/** A puzzle in the simulator, from its first picture on. */
-export interface Attempt {
-  readonly run: RunningScenario
-  readonly start: World
-  readonly steps: readonly RecordedStep[]
-  world(): World
-  progress(): Progress
-  make(request: Request): Promise<unknown>
-}
-
-/** Throws if the lines before the first picture fail. */
-export async function startAttempt(lesson: Lesson, goal: Goal): Promise<Attempt> {
-  const cluster = openSimulatedCluster(scenarioHeader)
-  const run = startScenario(lesson.scenario, cluster)
-  for (const line of lesson.opening) {
-    const [failure] = (await run.take(line)).failures
-    if (failure !== undefined) throw new Error(`Line ${failure.line}: ${failure.sentence}`)
-  }
-  const start = run.world()
-  const steps: RecordedStep[] = []
-  cluster.subscribe((event) => {
-    if (event.type === 'records') steps.push(...event.steps)
-  })
-  return {
-    run,
-    start,
-    steps,
-    world: run.world,
-    progress: () => progressIn(goal, start, steps),
-    make: (request) => cluster.request(request),
-  }
 }

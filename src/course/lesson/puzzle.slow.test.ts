@@ -8,7 +8,7 @@ import { chapters, fileText, readLesson } from './course'
 import { parseLesson } from './lesson'
 import { boardMoves, numberWrite } from './puzzle-moves'
 import { progressIn } from './puzzle'
-import { startAttempt } from './puzzle-solution'
+import { startAttempt } from './simulated-attempt'
 
 /** Begins a puzzle. `play` carries out lines and returns how far they lead. */
 async function begin(text: string) {

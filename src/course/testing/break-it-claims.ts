@@ -5,7 +5,7 @@ import type { World } from '../../core/world/world'
 import { readLesson, type LessonFile } from '../lesson/course'
 import type { Lesson } from '../lesson/lesson'
 import { boardMessages, boardMoves, numberWrite } from '../lesson/puzzle-moves'
-import { startAttempt, type Attempt } from '../lesson/puzzle-solution'
+import { startAttempt, type Attempt } from '../lesson/simulated-attempt'
 
 /** What each answer of a *Break it* claims: a fault that `faultsIn` finds, `progress` or `nothing`. */
 export const predictions: Readonly<Record<string, string>> = {

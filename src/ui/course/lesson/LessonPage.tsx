@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo } from 'react'
 
 import {
   chapterAfter,
@@ -25,6 +25,7 @@ import { StepButtons } from './StepButtons'
 import type { LessonPlayer } from '../player/lesson-player'
 import { earlyText } from './early-text'
 import { usePosition } from '../player/position'
+import { usePuzzleOfMoves } from '../player/puzzle-attempt'
 import { useLessonSlide } from './use-lesson-slide'
 import { usePlayer, usePlayerState } from '../player/use-player'
 import { useLessonProgress } from './course-progress'
@@ -67,17 +68,9 @@ function PlayedLesson({
   lesson,
   textOf,
 }: Required<LessonPageProps> & { readonly lesson: Lesson }) {
-  // Moves that an earlier release has saved may need that release's puzzle. It stays for as long as they do.
+  const position = usePosition(name, lesson)
   const published = useMemo(() => publishedPuzzle(name, textOf), [name, textOf])
-  const [earlier, setEarlier] = useState<Lesson | null>(null)
-  const player = usePlayer(earlier ?? lesson, usePosition(name, lesson))
-  const { step, moves, hasRefusedMove = false } = usePlayerState(player)
-  // Moves that the earlier puzzle refuses too were not made for it.
-  const [fitsEarlier, setFitsEarlier] = useState(true)
-  if (fitsEarlier && hasRefusedMove && earlier !== null) setFitsEarlier(false)
-  const mayBeEarlier = fitsEarlier && step === 1 && moves.length > 0
-  const needed = !mayBeEarlier ? null : hasRefusedMove ? published : earlier
-  if (needed !== earlier) setEarlier(needed)
+  const player = usePlayer(usePuzzleOfMoves(name, position, lesson, published), position)
   return <LessonSlidePage name={name} player={player} />
 }
 

@@ -566,6 +566,24 @@ describe('the learner’s work in a puzzle', () => {
     expect(attempts.read('elect-s2')).toEqual([timeout('S1'), timeout('S3')])
   })
 
+  it('follows a tab of an earlier release to the puzzle that its moves need', async () => {
+    const moves = [
+      timeout('S2'),
+      { type: 'deliver', message: 'S2.1/2.0+0' },
+      { type: 'deliver', message: 'S1.1/2.0+0' },
+    ]
+    attempts.write('no-refusal', [timeout('S2')])
+    await openSlides('#/learn/no-refusal')
+    await hasMade(1)
+    expect(goal()).toContain('Make a write wait')
+    localStorage.setItem('raft-moves/no-refusal', JSON.stringify(moves))
+    dispatchEvent(
+      new StorageEvent('storage', { key: 'raft-moves/no-refusal', storageArea: localStorage }),
+    )
+    await waitFor(() => expect(pieces()).toContain('S2, leader'))
+    expect(goal()).toContain('S1 still leads beside a newer leader')
+  })
+
   it('stays stored if a move is refused, under today’s goal', async () => {
     const app = await openSlides('#/learn/figure-2')
     attempts.write('no-refusal', [timeout('S2'), timeout('S9')])

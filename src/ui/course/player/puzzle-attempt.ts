@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react'
 
 import { partingOf } from '../../../playground/debug/branches/branch-relations'
 import type { Debugger, Point } from '../../../playground/debug/debugger'
@@ -11,6 +11,7 @@ import { requestsOfRun } from '../../../runtime/scenario/from-run/requests-in'
 import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import { progressIn, type Progress } from '../../../course/lesson/puzzle'
 import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
+import { puzzleOfMoves } from '../../../course/lesson/simulated-attempt'
 import { codesIn } from '../../../course/lesson/solution-link'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
@@ -20,6 +21,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { overwritesIn } from '../../picture/logs/world/log-changes'
 import type { LessonPlayer } from './lesson-player'
 import { pointShown, type Picture } from './lesson-run'
+import type { PositionStore } from './position'
 
 /**
  * What the board shows. attempt: the learner's kept moves. solution: their last solution. other: another moment or
@@ -217,10 +219,8 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
   useLayoutEffect(() => {
     if (name === null) return
     const load = (): boolean => {
-      const moves = attempts.read(name)
-      const own = position.getState().moves
-      const isOutdated = own.length > 0 && JSON.stringify(moves) === savedInEntry().outdatedMoves
-      if (moves === null || isOutdated || areSameMoves(moves, own)) return false
+      const moves = readAttempt(name, position)
+      if (areSameMoves(moves, position.getState().moves)) return false
       position.setState({ moves })
       return true
     }
@@ -246,6 +246,49 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
       solution: () => (name === null ? null : solutions.read(name)),
     }
   }, [name, position])
+}
+
+/**
+ * The lesson to play. Moves that an earlier release has saved may need the puzzle as it was `published`. The choice is
+ * made when the moves are read, and it holds until the learner starts again or leaves the board.
+ */
+export function usePuzzleOfMoves(
+  name: string,
+  position: PositionStore,
+  today: Lesson,
+  published: Lesson | null,
+): Lesson {
+  const showsMoves = useSyncExternalStore(position.subscribe, () => {
+    const { step, moves } = position.getState()
+    return step === 1 && moves.length > 0
+  })
+  const [chosen, setChosen] = useState<Lesson | null>(null)
+  useEffect(() => {
+    if (published === null || !showsMoves) return undefined
+    let latest: readonly Request[] | null = null
+    const choose = async (): Promise<void> => {
+      const moves = readAttempt(name, position)
+      latest = moves
+      const puzzle = await puzzleOfMoves(moves, today, published)
+      if (latest === moves) setChosen(puzzle)
+    }
+    void choose()
+    const unsubscribe = attempts.subscribe(() => void choose())
+    return () => {
+      unsubscribe()
+      latest = null
+      setChosen(null)
+    }
+  }, [name, position, today, published, showsMoves])
+  return showsMoves ? (chosen ?? today) : today
+}
+
+/** The stored moves, or those of the history entry if the storage lacks or has refused them. */
+function readAttempt(name: string, position: PositionStore): readonly Request[] {
+  const stored = attempts.read(name)
+  const own = position.getState().moves
+  const isOutdated = own.length > 0 && JSON.stringify(stored) === savedInEntry().outdatedMoves
+  return stored === null || isOutdated ? own : stored
 }
 
 function areSameMoves(a: readonly Request[], b: readonly Request[]): boolean {
