@@ -57,7 +57,7 @@ test('a frame works in a page with names of its own, which moves and resizes it'
       say "S1 asks for votes."
       settle
       say "S1 leads."
-      step leads was=7
+      step leads
     </raft-run>
     <p style="height: 5000px">The rest of the text.</p>`)
   await article.picture(1).expectState({ text: 'There is no lesson “nothing”.' })
@@ -81,7 +81,7 @@ test('a frame works in a page with names of its own, which moves and resizes it'
   for (const [label, step] of [
     ['leads', 3],
     ['step_1', 1],
-    [7, 3],
+    [3, 3],
   ] as const) {
     await run.goToByScript(label)
     await run.expectState({ step })
@@ -89,16 +89,15 @@ test('a frame works in a page with names of its own, which moves and resizes it'
   expect(article.problems).toEqual([])
 })
 
-test('a page counts through a reordered lesson by its published numbers', async ({ page }) => {
+test('a frame opens at an old number, and a page counts on by the shown ones', async ({ page }) => {
   const article = new Article(page)
-  await article.openOwn('<raft-run src="#/learn/figure-7/4"></raft-run>')
+  await article.openOwn('<raft-run src="#/learn/figure-7/8"></raft-run>')
   const run = article.picture(1)
-  await run.expectState({ step: 4, steps: 8, position: 4, name: 'who-can-win' })
+  await run.expectState({ step: 4, steps: 7, position: 4, name: 'who-can-win' })
   for (const state of [
-    { step: 5, position: 4 },
-    { step: 6, position: 5 },
-    { step: 7, position: 7 },
-    { step: 8, position: 4 },
+    { step: 5, name: 's2-wins' },
+    { step: 6, name: 'extra-entries' },
+    { step: 7, name: 'repaired' },
   ]) {
     await run.countOnByScript()
     await run.expectState(state)

@@ -11,10 +11,10 @@
 
   /**
    * @typedef {object} FrameState
-   * @property {number} step the number that `goTo` takes; in a lesson, the one that the step was published with
+   * @property {number} step the number that `goTo` takes; a lesson shows it, as in “3 of 12”
    * @property {number} steps the highest such number
-   * @property {number} [position] where the step stands in today's lesson, counted from 1
-   * @property {number} [positions] how many steps the lesson has today
+   * @property {number} [position] in a lesson, the same as `step`
+   * @property {number} [positions] in a lesson, the same as `steps`
    * @property {string} [name] the name of the lesson's step, if it has one
    * @property {number} [storyStep] in a run, the last step of its story that has happened; 0 before the first
    * @property {number} [storySteps] how many steps that story has
@@ -64,7 +64,7 @@
     /** After `moveBefore`, the frame goes on as it was. */
     connectedMoveCallback() {}
 
-    /** @param {number | string} step a number as in `state.step`, the name of a lesson's step, or `step_3` for position 3 */
+    /** @param {number | string} step a number as in `state.step`, or the name of a lesson's step */
     goTo(step) {
       this.#send({ raft: 'goTo', step })
     }

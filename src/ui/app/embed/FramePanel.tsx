@@ -59,8 +59,7 @@ export function FramePanel(props: FramePanelProps) {
     ...(isSmall ? pages : (['Picture'] as const)),
     ...(wanted === 'both' && !fitsBoth ? (['Logs'] as const) : []),
   ]
-  const position = player.lessonStep?.position ?? player.step
-  const { shown, following, turn } = usePages(position, options.hasControls ? all : [])
+  const { shown, following, turn } = usePages(player.step, options.hasControls ? all : [])
   function view(): SlideContent['view'] & string {
     if (content.view === 'none') return 'none'
     if (shown === 'Logs' || wanted === 'logs') return 'logs'

@@ -1,6 +1,8 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
+import { readLesson } from '../../../course/lesson/course'
+import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { describeStep } from '../../../core/explain/sentences'
 import { storyOf } from '../../../playground/story/story'
@@ -71,6 +73,18 @@ describe('a lesson in a frame', () => {
     const before = frame.heard.length
     frame.send({ raft: 'next' }, window)
     expect(frame.heard).toHaveLength(before)
+  })
+
+  it('reaches every step of a reordered lesson by the number that it shows', async () => {
+    const { steps } = readLesson({ name: 'figure-8', text: courseText('figure-8') ?? '' })
+    const frame = await openFrame('?embed#/learn/figure-8')
+    await frame.reports({ step: 1 })
+    for (const [index, { name }] of steps.entries()) {
+      const step = index + 1
+      frame.send({ raft: 'goTo', step })
+      await frame.reports({ step, steps: steps.length, position: step, name })
+      expect(stepRow()).toContain(`| ${step} of ${steps.length} |`)
+    }
   })
 
   it.each([

@@ -15,9 +15,9 @@ const commandSchema = v.variant('raft', [
 
 type FrameCommand = v.InferOutput<typeof commandSchema>
 
-/** Where a step stands in today's lesson. */
+/** What only a lesson's frame reports. */
 export interface LessonStepState {
-  /** The frame shows these two as “3 of 12”. */
+  /** These two equal `step` and `steps`. */
   readonly position: number
   readonly positions: number
   readonly name?: string
@@ -33,7 +33,7 @@ export interface StoryState {
 /** What a frame tells the page around it. */
 interface FrameState extends Partial<LessonStepState>, Partial<StoryState> {
   readonly raft: 'state'
-  /** The step or event that is shown, and how many there are. A lesson counts by its published numbers, as `goTo` does. */
+  /** The step or event that is shown, and how many there are. A lesson shows them as “3 of 12”. */
   readonly step: number
   readonly steps: number
   /** The sentences that are shown. */

@@ -21,8 +21,8 @@ export interface FramePlayer {
   readonly isPlaying: boolean
   /** Takes a number from 1 to `steps`. */
   goTo(step: number): void
-  /** Goes to the lesson's step that has this name, or this number outside the count. Returns false if there is none. */
-  goToNamed?(name: string | number): boolean
+  /** Goes to the lesson's step that has this name. Returns false if there is none. */
+  goToNamed?(name: string): boolean
   /** In a run, `next` and `previous` move by events, and the other moves by the steps of its story. */
   move(to: AnyMove): void
   play(): void
@@ -77,20 +77,17 @@ export function useCommands(player: FramePlayer): void {
   }, [])
   useEffect(
     () => tell(state()),
-    [step, steps, lessonStep?.position, story?.storyStep, story?.storySteps, text, isPlaying],
+    [step, steps, story?.storyStep, story?.storySteps, text, isPlaying],
   )
 }
 
 /** Returns null, or a sentence that says why the player can't go there. */
 function goTo(player: FramePlayer, step: string | number): string | null {
-  if (typeof step === 'number' && step <= player.steps) {
-    player.goTo(step)
-    return null
-  }
-  if (player.goToNamed?.(step) === true) return null
-  return typeof step === 'number'
-    ? `There is no step ${step}, only ${player.steps}.`
-    : `There is no step “${step}”.`
+  if (typeof step === 'string')
+    return player.goToNamed?.(step) === true ? null : `There is no step “${step}”.`
+  if (step > player.steps) return `There is no step ${step}, only ${player.steps}.`
+  player.goTo(step)
+  return null
 }
 
 /** The height of everything if the picture doesn't fill the rest of the frame. */

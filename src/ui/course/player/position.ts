@@ -39,15 +39,9 @@ export function usePosition(name: string, lesson: Lesson): PositionStore {
 }
 
 /** The name or number by which the page's address calls the lesson's step. */
-export function useStepLabel(name: string): StepLabel | null {
+function useStepLabel(name: string): StepLabel | null {
   const { viewStore } = useStores()
   return useSyncExternalStore(viewStore.subscribe, () => openPage(viewStore, name)?.step ?? null)
-}
-
-/** Goes to a step as an address with this label does. Unlike a position, a label tells the numbers of one step apart. */
-export function setStepLabel(view: ViewStore, name: string, step: StepLabel): void {
-  const page = openPage(view, name)
-  if (page !== null) view.setState((state) => withPage(state, { ...page, step }))
 }
 
 /**
