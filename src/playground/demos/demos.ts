@@ -93,8 +93,3 @@ export function findDemo(name: string | null): Demo | undefined {
 export function runOfDemo({ name }: Demo): string {
   return `demo-${name}`
 }
-
-/** A run that is opened twice has a number after a dot. */
-export function demoOfRun(run: string): Demo | undefined {
-  return demos.find((demo) => runOfDemo(demo) === run.split('.')[0])
-}

@@ -46,8 +46,8 @@ export function textOfDemo({ name }: Demo): string {
   return files[`./${name}.raft`] ?? ''
 }
 
-/** Records a demo in the simulator. Its run opens at `event`, or else at its first substep. */
-export async function recordDemo(demo: Demo, event: number | null = null): Promise<RecordedDemo> {
+/** Records a demo in the simulator. Its run opens at its first substep. */
+export async function recordDemo(demo: Demo): Promise<RecordedDemo> {
   const text = textOfDemo(demo)
   // A teacher's first write must not begin with the opening of a session.
   const main = await recordScenario(text, { hasPageSession: true, endsAtFork: true })
@@ -55,9 +55,7 @@ export async function recordDemo(demo: Demo, event: number | null = null): Promi
   const hasFork = statements.some(({ type }) => type === 'fork')
   const other = hasFork ? await recordScenario(text, { hasPageSession: true }) : null
   const substeps = substepsOf(main.first, main.steps)
-  // A later release may have a shorter demo than the one that was left.
-  const shown = main.steps.find((step) => step.event === event) ?? substeps[0]
-  const moment = shown?.event ?? main.first.count
+  const moment = substeps[0]?.event ?? main.first.count
   const run: SharedRun = {
     header: { ...main.header, run: runOfDemo(demo) },
     records: main.steps.map(({ record }) => record),

@@ -1,3 +1,4 @@
+import type { BranchSummary } from '../../runtime/adapters/branch-summary'
 import type { BranchRecord } from '../../runtime/adapters/branches-indexeddb'
 import {
   isQuiet,
@@ -25,6 +26,7 @@ import { summaryOf } from '../debug/branches/summarize-branch'
 
 /** A branch as the page left it, with the text of its run file. Only releases up to 0.5.0 left its name here. */
 export interface LeftRun extends BranchRecord {
+  readonly summary: BranchSummary
   readonly text: string
   /** The past event that was shown. Without it, the present was. */
   readonly shown?: number | undefined

@@ -165,8 +165,6 @@ const entrySchema = v.object({
     v.custom<object>(() => true),
     {},
   ),
-  /** Only releases up to 0.4.0 wrote this: the branch that was shown, unless it was the own cluster. A null event is its end. */
-  branch: v.fallback(v.nullable(v.object({ id: v.string(), event: v.nullable(v.number()) })), null),
 })
 type Entry = Readonly<v.InferOutput<typeof entrySchema>>
 

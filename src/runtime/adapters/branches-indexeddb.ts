@@ -3,6 +3,7 @@ import { openDB, type DBSchema } from 'idb'
 import { abortIfCached } from './abort-if-cached'
 import type { BranchSummary } from './branch-summary'
 import { databaseName } from './disk/database-indexeddb'
+import { upgradeBranch } from './earlier-branches'
 
 export interface BranchName {
   readonly id: string
@@ -24,6 +25,10 @@ export interface BranchRecord extends Omit<BranchName, 'name'> {
 /** A stored branch as the list shows it, without its recording. */
 export interface KeptBranch extends BranchRecord {
   readonly name: string
+  readonly isNamed: boolean
+  readonly summary: BranchSummary
+  /** Whether it is a demo or a rule's run, which the site can make again. Only earlier releases stored those. */
+  readonly isPrepared?: true
 }
 
 /** Keeps branches after the page has closed, each with its recording as the text of a file. */
@@ -134,5 +139,5 @@ function nameIn(json: string | null | undefined): BranchName | null {
 
 /** A record has no name at all only if a full disk has refused it. */
 export function withName(record: BranchRecord, name: BranchName | null): KeptBranch {
-  return { ...record, name: record.name ?? 'unnamed', ...name }
+  return upgradeBranch({ ...record, name: record.name ?? 'unnamed', ...name })
 }

@@ -5,7 +5,6 @@ import type {
   KeptBranch,
 } from '../../../runtime/adapters/branches-indexeddb'
 import { saveWork } from '../../../runtime/storage/work-writer'
-import { isNamed, isPrepared } from './earlier-releases'
 
 /** Called after a branch is written, with the branches that it has displaced. */
 export type OnWritten = (deleted: readonly KeptBranch[]) => Promise<void> | void
@@ -25,12 +24,13 @@ export async function putBranch(
   const [stored, name] = await Promise.all([store.list(), store.readName(record.id)])
   const others =
     (name ?? record).isNamed === true ? [] : stored.filter(({ id }) => id !== record.id)
-  const unnamed = others.filter((other) => !isNamed(other))
-  const ofUser = unnamed.filter((other) => !isPrepared(other))
-  const deleted = [...ofUser, ...unnamed.filter(isPrepared)].slice(maxBranches - 1)
+  const unnamed = others.filter((other) => !other.isNamed)
+  const ofUser = unnamed.filter(({ isPrepared }) => isPrepared !== true)
+  const prepared = unnamed.filter(({ isPrepared }) => isPrepared === true)
+  const deleted = [...ofUser, ...prepared].slice(maxBranches - 1)
   const ids = deleted.map(({ id }) => id)
   await store.put(record, text, ids)
-  return deleted.filter((other) => !isPrepared(other))
+  return deleted.filter((other) => ofUser.includes(other))
 }
 
 /** Resolves with whether the store has the branch. If not, the page says so under this name, and offers the file. */
@@ -51,14 +51,13 @@ export function saveBranch(
 /** `text` gives the branch's recording, because a name alone is not worth a file. */
 export function saveName(
   store: BranchStore,
-  branch: BranchName,
+  { id, name, isNamed }: BranchName,
   text: () => Promise<string>,
 ): Promise<boolean> {
-  const { id, name } = branch
   return saveWork({
     id: `name of ${workIdOf(id)}`,
     what: `the name “${name}”`,
-    write: () => store.putName({ id, name, isNamed: branch.isNamed }),
+    write: () => store.putName({ id, name, isNamed }),
     file: async () => runFileOf(name, await text()),
   })
 }

@@ -25,7 +25,7 @@ interface Place {
 
 /** What the release 4637d8b6 showed, and what it stored when its page ended. */
 interface Case {
-  readonly historyState: { readonly branch: { readonly event: number | null } | null }
+  readonly historyState: object
   readonly shown: Place & { readonly mode: string; readonly own: string; readonly live: string }
   /** The last events of its branches, by name. */
   readonly ends?: Readonly<Record<string, Place>>
@@ -116,10 +116,7 @@ describe('what the release 4637d8b6 has stored', () => {
   it.each(ofSandbox)('opens as it was left if its last runs were long: %s', async (name) => {
     const left = caseOf(name)
     const stored = withLastRuns(storedIn(left), (run) => ({ ...run, id: `${run.id}-short` }))
-    // The entry counts the events that such a run leaves out.
-    const { branch } = left.historyState
-    const entry = { branch: branch && { ...branch, event: branch.event && branch.event + 9000 } }
-    await expectAsLeft(await openOn(stored, { ...left.historyState, ...entry }), left)
+    await expectAsLeft(await openOn(stored, left.historyState), left)
   })
 
   it('keeps the own run apart from a fork that was named “before reload”', async () => {
@@ -136,17 +133,6 @@ describe('what the release 4637d8b6 has stored', () => {
     const { hide, store } = await openOn(storedIn(left), left.historyState)
     hide()
     await expect.poll(async () => (await store.list())[0]?.length).toBeGreaterThanOrEqual(191)
-  })
-
-  it('shows the stored branch that an older history entry names', async () => {
-    const left = caseOf('storedBranches')
-    const { cluster } = await openOn(storedIn(left), left.historyState)
-    const end = left.ends?.['my experiment'] ?? expect.fail()
-    history.replaceState({ ...left.historyState, branch: { id: end.branch, event: 120 } }, '')
-    dispatchEvent(new Event('popstate'))
-    await expect.poll(() => cluster.state().moment?.event).toBe(120)
-    expect(cluster.state()).toMatchObject({ shown: end.branch, live: left.shown.own })
-    await expectWhole(cluster, end)
   })
 
   it('keeps a demo out of the sandbox, although its stored copy still opens', async () => {

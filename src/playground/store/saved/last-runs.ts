@@ -1,8 +1,8 @@
 import type { BranchStore, LastRunsStore } from '../../../runtime/adapters/branches-indexeddb'
+import { upgradeLastRun } from '../../../runtime/adapters/earlier-branches'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { saveWork, withdrawWork } from '../../../runtime/storage/work-writer'
-import { upgradeLastRun } from '../../debug/branches/earlier-releases'
 import { restPerWork, usualRestMs } from '../../debug/branches/kept-branches'
 import { runFileOf } from '../../debug/branches/save-branch'
 import type { Debugger } from '../../debug/debugger'
@@ -27,7 +27,7 @@ export function openLastRuns(name: string, store: (BranchStore & LastRunsStore) 
       const ofBrowser = JSON.parse(json ?? '[]') as readonly LeftRun[]
       const newest = (ofTab[0]?.at ?? 0) >= (ofBrowser[0]?.at ?? 0) ? ofTab : ofBrowser
       const runs = newest
-        .map(upgradeLastRun)
+        .map((run, place) => upgradeLastRun(run, place))
         .filter(({ isReproducible }) => isReproducible !== true)
       return Promise.all(runs.map((run) => completed(run, store)))
     },
@@ -103,7 +103,7 @@ export function saveLastRuns(
 }
 
 function isNewCopy({ isOwn, summary }: LeftRun): boolean {
-  return isOwn === false && summary?.beginning.type === 'copy'
+  return isOwn === false && summary.beginning.type === 'copy'
 }
 
 /** Adds the name. A side branch may also have been stored after it was saved as a last run. */

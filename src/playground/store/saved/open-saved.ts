@@ -1,13 +1,12 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Recorded } from '../../../core/world/replay'
-import type { BranchRecord } from '../../../runtime/adapters/branches-indexeddb'
 import type { SharedRun } from '../../../runtime/recording/shared-run'
 import { keptRun } from '../../debug/branches/branch-file'
-import { isNamed, keptSummary } from '../../debug/branches/earlier-releases'
 import type { BranchLabel, Debugger } from '../../debug/debugger'
+import type { LeftRun } from '../../sharing/before-reload'
 import { openRunText } from '../../sharing/share-run'
 
-type Saved = Omit<BranchRecord, 'length'>
+type Saved = Pick<LeftRun, 'id' | 'name' | 'isNamed' | 'summary'>
 
 /** The text of a branch's file, or its servers' start from the disks if only those are kept. */
 export type SavedContent = string | Recorded
@@ -47,12 +46,11 @@ async function runOf({ id }: Saved, content: SavedContent): Promise<SharedRun> {
   return { ...opened.run, header: { ...opened.run.header, run: id } }
 }
 
-function labelOf(kept: Saved, content: SavedContent): BranchLabel {
-  const { name } = kept
+function labelOf({ name, isNamed = false, summary }: Saved, content: SavedContent): BranchLabel {
   return {
     origin: 'stored',
-    beginning: keptSummary(kept).beginning,
-    ...(name !== undefined && { name, isNamed: isNamed({ ...kept, name }) }),
+    beginning: summary.beginning,
+    ...(name !== undefined && { name, isNamed }),
     ...(typeof content !== 'string' && { preface: onlyDisks }),
   }
 }

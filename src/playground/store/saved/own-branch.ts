@@ -5,7 +5,6 @@ import { openStored } from '../../../runtime/storage/stored'
 import { saveWork } from '../../../runtime/storage/work-writer'
 import { textOf } from '../../debug/branches/branch-file'
 import { mainName } from '../../debug/branches/branch-names'
-import { isNamed } from '../../debug/branches/earlier-releases'
 import { putBranch, runFileOf, type OnWritten } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import type { LeftRun } from '../../sharing/before-reload'
@@ -36,7 +35,7 @@ export async function readOwn(
   const naming = found ?? earlierName(cluster, lastRun)
   if (naming === null)
     return { id, run, name: mainName({ branches: () => stored }), isNamed: false }
-  return { id, run, name: naming.name, isNamed: isNamed({ ...naming, id: id ?? '' }) }
+  return { id, run, name: naming.name, isNamed: naming.isNamed === true }
 }
 
 /** The last run is newer than the stored branch, but has less room. */

@@ -3,6 +3,7 @@ import {
   type BranchStore,
   type KeptBranch,
 } from '../../../runtime/adapters/branches-indexeddb'
+import { upgradeLastRun } from '../../../runtime/adapters/earlier-branches'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
@@ -28,7 +29,7 @@ export interface SavedPages {
   readWhatIf(id: string): Promise<SavedRun | null>
   /** The other stored “what ifs” that forks connect with this one, oldest first. */
   readRelatives(whatIf: SavedRun): Promise<readonly SavedRun[]>
-  putFile(file: SavedRun): void
+  putFile(file: Omit<SavedRun, 'summary'>): void
   readFile(id: string): Promise<SavedRun | null>
 }
 
@@ -81,7 +82,11 @@ export function openSavedPages(name: string, notices: NoticeStore): SavedPages {
       queue.run(async () => {
         const store = await whatIfs
         const last = JSON.parse((await store?.readLastRuns()) ?? '[]') as readonly SavedRun[]
-        const found = [...(session.read(sessionName) ?? []), ...last, await read(store, id)]
+        const found = [
+          ...(session.read(sessionName) ?? []).map((run, place) => upgradeLastRun(run, place)),
+          ...last,
+          await read(store, id),
+        ]
         const copies = found.flatMap((run) => (run?.id === id ? [run] : []))
         const newest = copies.toSorted((a, b) => b.at - a.at)[0]
         return newest === undefined ? null : { ...newest, ...(await store?.readName(id)) }
@@ -108,7 +113,10 @@ export function withFallback(own: SavedPages, other: SavedPages): SavedPages {
 }
 
 /** If the disk is full, the user still has the file. */
-async function putFile(store: BranchStore | null, { text, ...file }: SavedRun): Promise<void> {
+async function putFile(
+  store: BranchStore | null,
+  { text, ...file }: Omit<SavedRun, 'summary'>,
+): Promise<void> {
   if (store !== null) await putBranch(store, { ...file, length: 0 }, text).catch(() => undefined)
 }
 
@@ -126,7 +134,7 @@ async function readRelatives(
 ): Promise<readonly SavedRun[]> {
   const others = ((await store?.list()) ?? []).filter(({ id }) => id !== whatIf.id)
   const rootOf = ({ id, summary }: Pick<KeptBranch, 'id' | 'summary'>): string => {
-    const parentId = summary?.beginning.parent?.id
+    const parentId = summary.beginning.parent?.id
     const parent = [whatIf, ...others].find((each) => each.id === parentId)
     return parent === undefined ? (parentId ?? id) : rootOf(parent)
   }

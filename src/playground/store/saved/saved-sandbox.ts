@@ -1,5 +1,4 @@
 import { reasonOf } from '../../../core/lib/reason-of'
-import { parseRoute } from '../../../route'
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import { storageKeys } from '../../../runtime/storage/keys'
@@ -8,14 +7,13 @@ import { keepBranches, type BranchKeeper } from '../../debug/branches/kept-branc
 import { maxBranches, saveBranch, saveName, type OnWritten } from '../../debug/branches/save-branch'
 import type { Branch, Debugger } from '../../debug/debugger'
 import { recordForReload, type LeftRun } from '../../sharing/before-reload'
-import { saveInEntry, savedInEntry } from '../address'
 import { addNotice } from '../cluster-store'
 import { keptBranchesStore } from '../kept-branches-store'
 import type { Stores } from '../new-branch'
 import { openLastRuns, saveLastRuns, type LastRuns } from './last-runs'
 import { onHidden } from './on-hidden'
 import { noteOwn, readOwn } from './own-branch'
-import { restoreSandbox, showStored } from './restore-sandbox'
+import { restoreSandbox } from './restore-sandbox'
 import { openSandboxStore, type SandboxStore } from './sandbox-store'
 
 export interface SavedSandbox {
@@ -73,11 +71,7 @@ export async function openSavedSandbox(
     onHidden(() => void keeper.flush(), signal)
     saveFormers({ ...saving, store }, keeper, current)
   }
-  if (isReopened) {
-    saveLastRuns(cluster, lastRuns, current, () => actedIn, signal)
-    await showEarlierEntry(cluster, store, left)
-    addEventListener('popstate', () => void showEarlierEntry(cluster, store), options)
-  }
+  if (isReopened) saveLastRuns(cluster, lastRuns, current, () => actedIn, signal)
 
   async function followUser(): Promise<void> {
     const { own, live, branches } = cluster.state()
@@ -113,7 +107,7 @@ async function reopen(
     )
   const isContinued = cluster.state().own === own.id
   if (!isContinued && own.id !== null) cluster.discard(own.id)
-  const beginning = own.run?.summary?.beginning
+  const beginning = own.run?.summary.beginning
   // For the user it is the same branch.
   if (!isContinued && beginning !== undefined) cluster.label(cluster.state().own, { beginning })
   if (store === null) return
@@ -172,21 +166,4 @@ function isKept({ id, origin, isNamed, isWatched }: Branch, own: string): boolea
 function deletedWords(deleted: readonly KeptBranch[]): string {
   const names = deleted.map(({ name }) => `“${name}”`).join(', ')
   return `The browser keeps ${maxBranches} branches that you have not named, so it no longer stores ${names}.`
-}
-
-/** The history entries of releases up to 0.4.0 name the branch that the sandbox showed. */
-async function showEarlierEntry(
-  cluster: Debugger,
-  store: SandboxStore | null,
-  reopened: readonly LeftRun[] = [],
-): Promise<void> {
-  const { branch, place } = savedInEntry()
-  const { page } = parseRoute(place) ?? {}
-  if (branch === null || (page !== 'sandbox' && page !== 'debug')) return
-  saveInEntry({ branch: null })
-  // A last run knows its own moment, and may number its events otherwise than the entry.
-  if (reopened.some(({ id }) => id === branch.id)) return
-  await showStored(cluster, store, branch.id, { event: branch.event ?? Infinity }).catch(
-    ignoreStorageError,
-  )
 }

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { s1 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { withName } from '../../../runtime/adapters/branches-indexeddb'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
 import { panelOf } from '../../../playground/store/navigate'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
@@ -100,8 +101,8 @@ describe('the panel of branches', () => {
     const app = await open()
     const { shown: id } = app.debugStore.getState()
     const branches = [
-      { id, name: 'main', length: 6, at: 0 },
-      { id: 'old', name: 'fork 1', length: 1200, at: 0 },
+      withName({ id, name: 'main', length: 6, at: 0 }, null),
+      withName({ id: 'old', name: 'fork 1', length: 1200, at: 0 }, null),
     ]
     keptBranchesStore.setState({ branches })
     await sees('The browser keeps all that you have named, and the last 20 others.')
@@ -116,7 +117,7 @@ describe('the panel of branches', () => {
   it('stays open after a stored branch was opened', async () => {
     const app = await open()
     const text = readFileSync('src/playground/testing/format-1.raftrun.json', 'utf8')
-    const branches = [{ id: 'old', name: 'old', length: 9, at: 0 }]
+    const branches = [withName({ id: 'old', name: 'old', length: 9, at: 0 }, null)]
     keptBranchesStore.setState({ branches, read: () => Promise.resolve(text) })
     await app.press(/^old /u)
     await app.press('Show end')

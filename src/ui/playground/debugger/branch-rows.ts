@@ -1,6 +1,5 @@
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { summaryOf } from '../../../playground/debug/branches/summarize-branch'
-import { keptSummary } from '../../../playground/debug/branches/earlier-releases'
 import type { Branch, DebugState } from '../../../playground/debug/debugger'
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
 import type { Beginning, BranchSummary } from '../../../runtime/adapters/branch-summary'
@@ -14,10 +13,12 @@ export function branchRows(state: DebugState, kept: readonly KeptBranch[]): read
     const { id, name, divergence } = branch
     return { id, name, divergence, ...summaryOf(branch, state.branches) }
   })
-  const stored = notLoaded(state, kept).map((branch) => {
-    const { id, name } = branch
-    return { id, name, divergence: null, ...keptSummary(branch) }
-  })
+  const stored = notLoaded(state, kept).map(({ id, name, summary }) => ({
+    id,
+    name,
+    divergence: null,
+    ...summary,
+  }))
   return [...loaded.toReversed(), ...stored].toSorted((a, b) => b.beginning.at - a.beginning.at)
 }
 

@@ -7,6 +7,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { keptRun } from '../../../playground/debug/branches/branch-file'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { openSaved } from '../../../playground/store/saved/open-saved'
+import { withName } from '../../../runtime/adapters/branches-indexeddb'
 import { encodeRunFile } from '../../../runtime/recording/run-file'
 import type { Selection } from '../../../runtime/recording/shared-run'
 import { openApp, sees, waitFor } from '../../app/testing/open-app'
@@ -41,7 +42,7 @@ describe('the story', () => {
     const { cluster } = await openApp('#/sandbox', { header: plainHeader, only })
     await cluster.request({ type: 'timeout', server: s2, timer: 'election' })
     const { id, length } = shownBranch(cluster.state())
-    const kept = { id: 'old', name: 'old', at: 0 }
+    const kept = withName({ id: 'old', name: 'old', at: 0, length }, null)
     const text = encodeRunFile(keptRun(await cluster.recording(length, id, 0), kept))
     await cluster.continueBranch(await openSaved(cluster, kept, text))
     const gone = `The story before event ${length} is no longer stored.`

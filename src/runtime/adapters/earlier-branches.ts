@@ -1,31 +1,39 @@
 // Releases up to 0.4.0 stored neither where a branch came from nor who named it. For their data, only the id and the name
 // can tell. Never change these patterns: they describe old data.
-import type { BranchRecord, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
-import { isGiven } from '../../../runtime/recording/shared-run'
-import type { BranchSummary } from '../../../runtime/adapters/branch-summary'
+import type { BranchSummary } from './branch-summary'
+import type { BranchRecord, KeptBranch } from './branches-indexeddb'
+
+/** A stored branch in today's shape. */
+export function upgradeBranch(record: BranchRecord & Pick<KeptBranch, 'name'>): KeptBranch {
+  const { name, isNamed } = record
+  const summary = summaryOf(record)
+  if (isNamed !== undefined) return { ...record, isNamed, summary }
+  if (isPrepared(record)) return { ...record, isNamed: false, isPrepared: true, summary }
+  return { ...record, isNamed: !generatedName.test(name), summary }
+}
 
 /** The name under which they stored the own cluster's run. It came first among the last runs. */
 const formerOwnName = 'before reload'
 
-/** Gives a last run its branch's id, to which they added `-short` for a long run, and says whether it is the own one. */
+/** A last run in today's shape. To the id of a long run they added `-short`. */
 export function upgradeLastRun<Run extends BranchRecord & { readonly isOwn?: boolean | undefined }>(
   run: Run,
   place: number,
-): Run {
-  if (run.isOwn !== undefined) return run
-  const isOwn = place === 0 && run.name === formerOwnName
-  return { ...run, id: run.id.replace(/-short$/u, ''), isOwn, ...(isOwn && { name: undefined }) }
+): Run & Pick<KeptBranch, 'summary'> {
+  const summary = summaryOf(run)
+  if (run.isOwn !== undefined) return { ...run, summary }
+  const [id, name = ''] = [run.id.replace(/-short$/u, ''), run.name]
+  const isOwn = place === 0 && name === formerOwnName
+  const naming = isOwn ? { name: undefined } : upgradeBranch({ ...run, id, name })
+  return { ...run, ...naming, id, isOwn, summary }
 }
 
-export function keptSummary({ summary, at }: Pick<KeptBranch, 'summary' | 'at'>): BranchSummary {
+function summaryOf({ summary, at }: BranchRecord): BranchSummary {
   return summary ?? { beginning: { type: 'stored', at }, acts: [], hasEarlierActs: false }
 }
 
-const generatedName = /^(continued|(before|after) reload|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
-
-export function isNamed(kept: Pick<KeptBranch, 'id' | 'name' | 'isNamed'>): boolean {
-  return kept.isNamed ?? (isGiven(kept.name) && !generatedName.test(kept.name) && !isPrepared(kept))
-}
+const generatedName =
+  /^(main|continued|(before|after) reload|(fork|run|opened|chaos) \d+|entry \d+ lost)( \(\d+\))?$/u
 
 /** The demos' titles in the release that stored a demo when it was only watched. */
 const storedTitles: Readonly<Record<string, string>> = {
@@ -46,12 +54,7 @@ const storedTitles: Readonly<Record<string, string>> = {
  * Whether a branch is a demo or a rule's run (`rules/rule-run.ts`) that the user has not renamed. An act in either one
  * begins a branch with another id.
  */
-export function isPrepared({
-  id,
-  name,
-  isNamed: known,
-}: Pick<KeptBranch, 'id' | 'name' | 'isNamed'>): boolean {
-  if (known !== undefined) return false
+function isPrepared({ id, name }: Pick<KeptBranch, 'id' | 'name'>): boolean {
   // A run that is opened again gets a number after its id, and another after its name.
   const isDemo = storedTitles[id.replace(/(\.\d+)+$/u, '')] === name.replace(/( \(\d+\))+$/u, '')
   return isDemo || (id.startsWith('rule-') && /^rule (on|off)\b/u.test(name))
