@@ -1,5 +1,5 @@
 import type { BranchSummary } from '../../runtime/adapters/branch-summary'
-import type { BranchRecord } from '../../runtime/adapters/branches-indexeddb'
+import type { BranchRecord } from '../../runtime/adapters/branch-record'
 import {
   isQuiet,
   withoutQuiet,

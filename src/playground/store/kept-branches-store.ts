@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
+import type { KeptBranch } from '../../runtime/adapters/branch-record'
 import type { SavedContent } from './saved/open-saved'
 
 /** The sandbox's branches that are stored in the browser: those of earlier pages, and those of this page as last written. */

@@ -1,7 +1,7 @@
 // Releases up to 0.4.0 stored neither where a branch came from nor who named it. For their data, only the id and the name
 // can tell. Never change these patterns: they describe old data.
 import type { BranchSummary } from './branch-summary'
-import type { BranchRecord, KeptBranch } from './branches-indexeddb'
+import type { BranchRecord, KeptBranch } from './branch-record'
 
 /** A stored branch in today's shape. */
 export function upgradeBranch(record: BranchRecord & Pick<KeptBranch, 'name'>): KeptBranch {

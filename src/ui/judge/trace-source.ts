@@ -1,10 +1,7 @@
 import * as v from 'valibot'
 
-import {
-  openIndexedDbBranches,
-  type BranchStore,
-  type KeptBranch,
-} from '../../runtime/adapters/branches-indexeddb'
+import type { KeptBranch } from '../../runtime/adapters/branch-record'
+import { openIndexedDbBranches, type BranchStore } from '../../runtime/adapters/branches-indexeddb'
 import { readText, readTextStart, withoutFence } from '../../runtime/adapters/decode-text'
 import { kindOfInput, sniffLength, type InputKind } from '../../judge/input-kind'
 import { pageLimits } from '../../judge/trace-run/read-trace'

@@ -4,12 +4,8 @@ import { patiently } from '../../../core/lib/testing/patiently'
 import { serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
-import {
-  withName,
-  type BranchName,
-  type BranchStore,
-  type KeptBranch,
-} from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchName, KeptBranch } from '../../../runtime/adapters/branch-record'
+import { withName, type BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { openFile } from '../../sharing/share-run'
 import { storyOf } from '../../story/story'

@@ -1,4 +1,5 @@
-import type { BranchRecord, BranchStore } from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchRecord } from '../../../runtime/adapters/branch-record'
+import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { maxFileSize } from '../../../runtime/recording/run-file'

@@ -1,4 +1,5 @@
-import type { BranchName, BranchStore } from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchName } from '../../../runtime/adapters/branch-record'
+import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import type { Branch, Debugger } from '../debugger'
 import { textOf } from './branch-file'

@@ -1,9 +1,5 @@
-import type {
-  BranchName,
-  BranchRecord,
-  BranchStore,
-  KeptBranch,
-} from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchName, BranchRecord, KeptBranch } from '../../../runtime/adapters/branch-record'
+import type { BranchStore } from '../../../runtime/adapters/branches-indexeddb'
 import { saveWork } from '../../../runtime/storage/work-writer'
 
 /** Called after a branch is written, with the branches that it has displaced. */

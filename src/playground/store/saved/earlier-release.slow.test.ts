@@ -5,10 +5,8 @@ import { beforeEach, describe, expect, it } from 'vitest'
 
 import { hashText, worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
-import {
-  openIndexedDbBranches,
-  type KeptBranch,
-} from '../../../runtime/adapters/branches-indexeddb'
+import type { KeptBranch } from '../../../runtime/adapters/branch-record'
+import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'

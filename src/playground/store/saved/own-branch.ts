@@ -1,4 +1,4 @@
-import type { BranchName, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { BranchName, KeptBranch } from '../../../runtime/adapters/branch-record'
 import { isGiven, readName } from '../../../runtime/recording/shared-run'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'

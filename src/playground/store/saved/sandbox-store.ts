@@ -1,11 +1,11 @@
 import { newWorld } from '../../../core/world/new-world'
 import { replayFrom, type Recorded } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
+import type { KeptBranch } from '../../../runtime/adapters/branch-record'
 import {
   openIndexedDbBranches,
   withName,
   type BranchStore,
-  type KeptBranch,
   type LastRunsStore,
 } from '../../../runtime/adapters/branches-indexeddb'
 import type { BranchDisks } from '../../../runtime/cluster/reload/branch-disks'

@@ -1,7 +1,7 @@
+import type { KeptBranch } from '../../../runtime/adapters/branch-record'
 import {
   openIndexedDbBranches,
   type BranchStore,
-  type KeptBranch,
 } from '../../../runtime/adapters/branches-indexeddb'
 import { upgradeLastRun } from '../../../runtime/adapters/earlier-branches'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'

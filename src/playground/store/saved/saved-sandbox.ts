@@ -1,5 +1,5 @@
 import { reasonOf } from '../../../core/lib/reason-of'
-import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { KeptBranch } from '../../../runtime/adapters/branch-record'
 import { ignoreStorageError } from '../../../runtime/cluster/reload/live-disks'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'

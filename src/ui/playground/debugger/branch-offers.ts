@@ -1,7 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
 import type { Debugger, DebugState } from '../../../playground/debug/debugger'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
-import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { KeptBranch } from '../../../runtime/adapters/branch-record'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { offerOf, type Offer } from '../../actions/action'
 import { branchActions, branchSubjectOf, type BranchSubject } from '../../actions/debugger-actions'

@@ -1,7 +1,7 @@
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { summaryOf } from '../../../playground/debug/branches/summarize-branch'
 import type { Branch, DebugState } from '../../../playground/debug/debugger'
-import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { KeptBranch } from '../../../runtime/adapters/branch-record'
 import type { Beginning, BranchSummary } from '../../../runtime/adapters/branch-summary'
 
 /** A row of Branches. It is the same whether the page has loaded the branch, or the browser only stores it. */
