@@ -84,6 +84,7 @@ const packages: Readonly<Record<string, RegExp>> = {
       ]
     }),
   ),
+  '@exodus/bytes': /^src\/runtime\/adapters\//,
   '@lezer/highlight': /^src\/ui\/workshop\//,
   '@fontsource-variable/ibm-plex-sans': /^src\/ui\/app\//,
   '@fontsource/ibm-plex-mono': /^src\/ui\/app\//,

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { decodeText } from '../../src/runtime/adapters/decode-text'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { explainHistory } from '../../src/judge/linearizability/explain-history'
 import { readHistory } from '../../src/judge/history-formats/read-history'
@@ -98,7 +97,6 @@ const anyChange = fc.record({
     'cut a line',
     'join by client',
     'move a line',
-    'append as UTF-16',
   ),
   field: fc.nat(5),
   row: fc.nat(),
@@ -128,9 +126,7 @@ function changedText(rows: Fields[], change: Change, format: (typeof formats)[nu
   if (kind === 'drop a line' && rows[at]?.['type'] === 'invoke') changed.splice(at, 1)
   const lines = changed.map((row) => `${format.print(row)}\n`)
   if (kind === 'cut a line') lines[at] = `${lines[at]?.slice(0, -3 - 2 * field)}\n`
-  if (kind !== 'append as UTF-16') return lines.join('')
-  const [before, after] = [lines.slice(0, at).join(''), lines.slice(at).join('')]
-  return decodeText(Buffer.concat([Buffer.from(before), Buffer.from(after, 'utf16le')]))
+  return lines.join('')
 }
 
 function verdictOn(text: string): string {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import { gzipSync } from 'node:zlib'
+import { constants, deflateRawSync, gzipSync } from 'node:zlib'
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 
@@ -40,8 +40,11 @@ describe('an input beyond a limit is refused by that limit', () => {
     ['check', '0 :invoke :write 1\n', 'A history has 100 MB at most'],
     ['check', 'cluster S1\n', 'This is a scenario'],
   ])('%s, with a small gzip file of 4 GB that begins with %j', async (command, start, limit) => {
-    const megabyte = gzipSync(`${' '.repeat(999)}\n`.repeat(1000))
-    const bytes = Buffer.concat([gzipSync(start), ...Array.from({ length: 4000 }, () => megabyte)])
+    // After a full flush, packed blocks can be repeated. The file needs no end, because no command may read that far.
+    const unfinished = { finishFlush: constants.Z_FULL_FLUSH }
+    const megabyte = deflateRawSync(`${' '.repeat(999)}\n`.repeat(1000), unfinished)
+    const rest = Array.from({ length: 4000 }, () => megabyte)
+    const bytes = Buffer.concat([gzipSync(start, unfinished), ...rest])
     expect(await cli(command, file('huge.gz', bytes))).toMatchObject({
       exitCode: 2,
       stderr: expect.stringContaining(limit),

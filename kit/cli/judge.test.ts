@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { Readable } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 
 import { expect, it } from 'vitest'
 
-import { decodeStream } from '../../src/runtime/adapters/decode-text'
 import { explainHistory } from '../../src/judge/linearizability/explain-history'
 import { inSlices } from '../../src/runtime/recording/in-slices'
 import { readTrace } from '../../src/judge/trace-run/read-trace'
@@ -117,17 +115,6 @@ it.each([
     exitCode: 2,
     stderr: expect.stringContaining(`Give it to \`${other}\``),
   })
-})
-
-it.each([
-  ['utf8', '{"é€😀'],
-  ['utf16le', '{"é€😀'],
-  ['latin1', '{"café é'],
-] as const)('decodes %s that arrives byte by byte', async (encoding, text) => {
-  const chunks = [...Buffer.from(text, encoding)].map((byte) => Uint8Array.of(byte))
-  let decoded = ''
-  for await (const piece of decodeStream(Readable.from(chunks))) decoded += piece
-  expect(decoded).toBe(text)
 })
 
 it('the reference has every rule and spelling', () => {

@@ -18,8 +18,14 @@ it.each([
   expect(scenarioStore.getState()).toBe(before)
 })
 
-it.each(['latin1', 'utf16le'] as const)('opens a scenario file in %s', async (encoding) => {
-  const text = 'cluster S1\nput A bär=1 @S1\nput B bür=2 @S1\n'
-  await openScenarioFile(new File([Buffer.from(text, encoding)], 'keys.raft'))
-  expect(scenarioStore.getState().text).toBe(text)
+const withUmlauts = 'cluster S1\nput A bär=1 @S1\nput B bür=2 @S1\n'
+
+it('opens a scenario file in UTF-16', async () => {
+  await openScenarioFile(new File([Buffer.from(`\ufeff${withUmlauts}`, 'utf16le')], 'keys.raft'))
+  expect(scenarioStore.getState().text).toBe(withUmlauts)
+})
+
+it('refuses a scenario file in Windows-1252', async () => {
+  const file = new File([Buffer.from(withUmlauts, 'latin1')], 'keys.raft')
+  await expect(openScenarioFile(file)).rejects.toThrow('Save it as UTF-8')
 })

@@ -29,7 +29,7 @@ export async function unpackCode(field: string): Promise<string> {
   return checkedCode(new TextDecoder().decode(found.bytes))
 }
 
-/** The code in a file, in any common encoding. Rejects with a sentence for the user. */
+/** The code in a file. Rejects with a sentence for the user. */
 export async function readCodeFile(file: Blob): Promise<string> {
   const text = await readText(file, 1).catch((error: unknown) => {
     throw new RequestError(file.size > 1e6 ? tooLong : reasonOf(error))

@@ -150,7 +150,7 @@ describe('links and files', () => {
     ['UTF-8', Buffer.from(code)],
     ['a byte order mark and CRLF', Buffer.from(`\ufeff${code.replaceAll('\n', '\r\n')}`)],
     ['UTF-16', Buffer.from(`\ufeff${code}`, 'utf16le')],
-    ['Windows-1252 and CR', Buffer.from(code.replaceAll('\n', '\r'), 'latin1')],
+    ['CR', Buffer.from(code.replaceAll('\n', '\r'))],
   ])('a file with %s has the same code', async (_, bytes) => {
     expect(await readCodeFile(new Blob([bytes]))).toBe(code)
   })

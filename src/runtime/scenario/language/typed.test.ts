@@ -48,7 +48,6 @@ it.each([
   ['lower-case servers', base.replaceAll('S', 's')],
   ['spaces around =', base.replaceAll('=', ' = ')],
   ['UTF-16', decodeText(Buffer.from(`\ufeff${base}`, 'utf16le'))],
-  ['Windows-1252', decodeText(Buffer.from(base, 'latin1'))],
   ['upper-case keywords', base.replaceAll(/^\w+/gm, (word) => word.toUpperCase())],
   ['colons after keywords', base.replaceAll(/^\w+/gm, '$&:')],
   ['semicolons', base.replaceAll(/$/gm, ';')],

@@ -41,3 +41,12 @@ it.each([
 it('refuses an empty file', async () => {
   await expect(kindOfFile(new File([], 'a.edn'))).rejects.toThrow('This file is empty.')
 })
+
+// Among characters of two bytes, one of the two line ends puts the sniffed end inside a character.
+it.each(['\n', '\r\n'])(
+  'finds a trace after much other output, with %j at its end',
+  async (end) => {
+    const text = `${'ä'.repeat(sniffLength)}\n{"ev":"boot","node":"S1"}${end}`
+    expect(await kindOfFile(new File([text], 'test.log'))).toEqual({ kind: 'trace' })
+  },
+)

@@ -1,5 +1,5 @@
 import { fragmentIn } from '../../../route'
-import { readTextStart, withoutFence } from '../../../runtime/adapters/decode-text'
+import { readText, readTextStart, withoutFence } from '../../../runtime/adapters/decode-text'
 import { RequestError } from '../../../core/lib/request-error'
 import { linkInPicture } from '../../../playground/sharing/share-run'
 import { kindOfInput, sniffLength, wrongInput } from '../../../judge/input-kind'
@@ -13,9 +13,7 @@ interface FileKind {
 
 /** How the page opens a file. The name counts only if the content doesn't tell. Rejects a file that is of no use. */
 export async function kindOfFile(file: File): Promise<FileKind> {
-  const start = await readTextStart(file, sniffLength).then(withoutFence, (error: unknown) => {
-    throw new RequestError(reasonOf(error))
-  })
+  const start = await readTextStart(file, sniffLength).then(withoutFence, refuse)
   const kind = kindOfInput(start)
   if (kind === 'history' || kind === 'trace') return { kind }
   if (kind === 'scenario') return { kind, link: fragmentIn(start) }
@@ -28,7 +26,11 @@ export async function kindOfFile(file: File): Promise<FileKind> {
   const refusal = wrongInput(kind, [])
   if (refusal !== null) throw new RequestError(refusal)
   if (/\.edn$/i.test(file.name)) return { kind: 'history' }
-  // A trace may follow any amount of other output.
-  const end = await readTextStart(file.slice(-sniffLength), sniffLength).catch(() => '')
-  return { kind: kindOfInput(end) === 'trace' ? 'trace' : 'run' }
+  // A trace may follow any amount of other output. The end can't be decoded alone: it may begin inside a character.
+  const text = await readText(file).catch(refuse)
+  return { kind: kindOfInput(text.slice(-sniffLength)) === 'trace' ? 'trace' : 'run' }
+}
+
+function refuse(error: unknown): never {
+  throw new RequestError(reasonOf(error))
 }
