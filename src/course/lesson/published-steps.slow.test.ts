@@ -25,7 +25,7 @@ const retold = new Map(
 
 const isKept = (name: string) => lessonFiles.some((file) => file.name === name)
 
-// `kit/public-surface.slow.test.ts` follows the addresses of the other lessons to their replacements.
+// `kit/stored-data.slow.test.ts` follows the addresses of the other lessons to their replacements.
 it.each(names.filter(isKept))('every published address of %s opens its moment', async (name) => {
   const file = lessonFiles.find((each) => each.name === name) ?? expect.fail('the lesson is gone')
   const lesson = readLesson(file)
