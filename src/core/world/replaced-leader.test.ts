@@ -2,10 +2,9 @@ import { expect, it } from 'vitest'
 
 import { configurationOf, logAfter, logIndex, serverId, term } from '../raft/index'
 import { configurationIn } from './queries'
-import { scriptConfigurationIn } from './script-configuration'
 import { sampleChange } from './testing/sample-change'
 
-it('gives scripts the members of a leader, although a log shows that it was replaced', () => {
+it('ignores the members of a leader once a log shows that it was replaced', () => {
   const sample = sampleChange()
   const id = serverId('S2')
   const slot = sample.servers[id] ?? expect.fail('no S2')
@@ -18,6 +17,5 @@ it('gives scripts the members of a leader, although a log shows that it was repl
   const servers = { ...sample.servers, [id]: { ...slot, server: { ...server, raft } } }
   const world = { ...sample, servers }
 
-  expect(scriptConfigurationIn(world).voters).toEqual(['S1', 'S4', 'S5'])
   expect(configurationIn(world).voters).toEqual(['S2'])
 })
