@@ -89,15 +89,14 @@ export function createClusterStore(cluster: Cluster): ClusterStore {
   return store
 }
 
-/** Compares worlds, because a page that falls behind skips records. */
+/**
+ * Damage that is found when the page opens comes as a surprise, so it gets a notice. The story tells what a later
+ * restart finds. Compares worlds, because a page that falls behind skips records.
+ */
 function noticeDroppedWrites(store: ClusterStore, before: World | null, after: World): void {
   for (const { id, dropped } of Object.values(after.servers))
-    if (dropped && dropped.incarnation !== before?.servers[id]?.dropped?.incarnation)
-      // Damage that is found when the page opens comes as a surprise. A restart is a step that the user watches.
-      addNotice(store, `${id}: ${dropped.text}`, 'problem', {
-        server: id,
-        isInStory: dropped.incarnation > 1,
-      })
+    if (dropped?.incarnation === 1 && before?.servers[id]?.dropped?.incarnation !== 1)
+      addNotice(store, `${id}: ${dropped.text}`, 'problem', { server: id })
 }
 
 function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
@@ -287,7 +286,7 @@ export function addNotice(
   store: NoticeStore,
   text: string,
   kind: Notice['kind'] = 'problem',
-  details: Partial<Pick<Notice, 'server' | 'isInStory' | 'isRefusal'>> = {},
+  details: Partial<Pick<Notice, 'server' | 'isRefusal'>> = {},
 ): void {
   const { notices } = store.getState()
   // The cluster's notices have positive ids; these have negative ones.

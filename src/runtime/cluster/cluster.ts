@@ -44,8 +44,6 @@ export interface Notice {
   readonly kind: 'info' | 'problem'
   readonly text: string
   readonly server: ServerId | null
-  /** The story tells it in plainer words, so only scripts get the notice. */
-  readonly isInStory?: boolean
   /** It says why the user's last attempt had no effect, so the next attempt ends it. */
   readonly isRefusal?: boolean
 }

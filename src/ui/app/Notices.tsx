@@ -39,7 +39,6 @@ export function Notices() {
     return failure == null || !text.endsWith(failure)
   }
   const newest = notices
-    .filter(({ isInStory }) => isInStory !== true)
     .filter(({ id }) => !showsOtherServers || id < 0)
     .filter(({ server }) => !isPast || server === null)
     .filter((notice) => !isOver(notice))

@@ -131,7 +131,6 @@ it('notices, stops and panels take turns, and only what is shown is said', async
   addNotice(clusterStore, 'Later.')
   await becomes(() => heard.at(-1), 'Later.')
   dismissNotices(clusterStore, ({ text }) => text === 'Later.')
-  addNotice(clusterStore, 'The story tells this.', 'info', { isInStory: true })
   await after(1500)
   expect(heard).toHaveLength(4)
 })
