@@ -101,8 +101,8 @@ export class Load {
     if (problem !== null) throw new Error(problem)
   }
 
-  /** Sends no more commands, and keeps the results so far without waiting. The kit calls it before a reload. The parameter is ignored. */
-  async interrupt(_inFlight?: number): Promise<void> {
+  /** Sends no more commands, and keeps the results so far without waiting. The kit calls it before a reload. */
+  async interrupt(): Promise<void> {
     this.ended ??= await this.read(({ stop, asked }) => {
       stop()
       return asked
