@@ -58,7 +58,8 @@ const messages = words(`
 
 describe('scenarios', () => {
   it('those of earlier releases pass', async () => {
-    const first = readdirSync('public/scenarios').map((name) => `public/scenarios/${name}`)
+    const folder = 'src/runtime/scenario/testing/first-release'
+    const first = readdirSync(folder).map((name) => `${folder}/${name}`)
     expect(first).toHaveLength(15)
     const { exitCode, stderr } = await cli('run', 'kit/testing/released.raft', ...first)
     expect(exitCode, stderr).toBe(0)

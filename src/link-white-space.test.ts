@@ -140,13 +140,12 @@ describe('a comment never swallows the next line', () => {
   })
 })
 
-it.each(readdirSync('public/scenarios'))(
-  'the link to %s opens with escaped line breaks',
-  (name) => {
-    const text = readFileSync(`public/scenarios/${name}`, 'utf8')
-    expect(textIn(scenarioLink(text).replaceAll(/.{72}/gu, '$&%0D%0A'))).toBe(text)
-  },
-)
+const scenarioFolder = 'src/runtime/scenario/testing/first-release'
+
+it.each(readdirSync(scenarioFolder))('the link to %s opens with escaped line breaks', (name) => {
+  const text = readFileSync(`${scenarioFolder}/${name}`, 'utf8')
+  expect(textIn(scenarioLink(text).replaceAll(/.{72}/gu, '$&%0D%0A'))).toBe(text)
+})
 
 it('keeps a bare % in a link that was written by hand', () => {
   const link = '#/scenario?text=cluster%20S1%0Asay%20%22At%2050%%2010%20messages%22'
