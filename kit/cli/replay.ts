@@ -10,7 +10,6 @@ import { flatHistory } from '../../src/judge/linearizability/history'
 import { findWrongAnswers } from '../../src/judge/linearizability/wrong-answers'
 import { firstEventOf, type SharedRun } from '../../src/runtime/recording/shared-run'
 import { describeStep } from '../../src/core/explain/sentences'
-import { shownName } from '../../src/core/invariants/shown-name'
 import { printable } from '../../src/core/lib/printable'
 import { checkLocalInvariants, createReadIndexCheck } from '../../src/runtime/sim/oracles'
 import { newWorld } from '../../src/core/world/new-world'
@@ -41,9 +40,7 @@ export async function replayReport(input: Input, events = false): Promise<Report
   const unknown = main.unknown ?? other?.unknown ?? []
   const complaints = damage.concat(unknown)
   const causes = damage.concat(
-    violations.map(
-      (each) => `At event ${each.event}, ${shownName(each)} is broken: ${each.detail}`,
-    ),
+    violations.map((each) => `At event ${each.event}, ${each.invariant} is broken: ${each.detail}`),
     failure ?? [],
     unknown,
   )

@@ -1,7 +1,6 @@
 import { Option } from 'commander'
 
 import { count } from '../../src/core/explain/words'
-import { shownName } from '../../src/core/invariants/shown-name'
 import { printable } from '../../src/core/lib/printable'
 import type { Violation } from '../../src/core/invariants/checker'
 import { openSimulatedCluster } from '../../src/runtime/cluster/simulated/simulated-cluster'
@@ -80,7 +79,7 @@ async function scenarioReport(input: Input, isVerbose: boolean): Promise<Scenari
       verdict,
       '',
       transcriptText(isVerbose ? transcript : shortTranscript),
-      ...violations.map((each) => `# This scenario breaks ${shownName(each)}: ${each.detail}`),
+      ...violations.map((each) => `# This scenario breaks ${each.invariant}: ${each.detail}`),
     ],
     errors: failures.map(located),
     json: { transcript, failures, violations },
@@ -102,7 +101,7 @@ function verdictOf(scenario: Scenario, { failures, violations }: Outcome): strin
   ]
   const result =
     met.length > 0 ? `Passed: ${met.join(', and ')}.` : 'Done: the scenario has no expectations.'
-  const broken = violations.map(shownName).join(', ')
+  const broken = violations.map(({ invariant }) => invariant).join(', ')
   return broken === '' ? result : `${result} The run breaks ${broken}.`
 }
 

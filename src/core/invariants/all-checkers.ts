@@ -8,6 +8,7 @@ import { keptPromises } from './kept-promises'
 import { leaderAppendOnly } from './leader-append-only'
 import { leaderCompleteness } from './leader-completeness'
 import { logMatching } from './log-matching'
+import { monotonicIndexes } from './monotonic-indexes'
 import { stateMachineSafety } from './state-machine-safety'
 import { termsAndVotes } from './terms-and-votes'
 
@@ -23,6 +24,7 @@ export function allCheckers(first: World): readonly Checker[] {
     logMatching(first),
     leaderCompleteness(first),
     stateMachineSafety(first),
+    monotonicIndexes(first),
     termsAndVotes(first),
     durability(first),
     keptPromises(first),

@@ -10,13 +10,14 @@ export interface FoldedRecord {
   readonly applied: Applied
 }
 
-/** The five properties of Figure 3, and the guarantees of disks, votes, sessions and membership. */
+/** The five properties of Figure 3, and the guarantees of indexes, disks, votes, sessions and membership. */
 export type Invariant =
   | 'Election Safety'
   | 'Leader Append-Only'
   | 'Log Matching'
   | 'Leader Completeness'
   | 'State Machine Safety'
+  | 'Monotonic Indexes'
   | 'Durability'
   | 'Terms and Votes'
   | 'Exactly Once'
@@ -28,8 +29,6 @@ export type Invariant =
 export interface Violation {
   readonly invariant: Invariant
   readonly detail: string
-  /** The name for people, if that of the invariant would claim more than was observed. */
-  readonly shownAs?: string
   /** The command that `detail` is about. */
   readonly command?: NamedCommand
 }

@@ -5,6 +5,7 @@ import { electionSafety } from './election-safety'
 import { leaderAppendOnly } from './leader-append-only'
 import { leaderCompleteness } from './leader-completeness'
 import { logMatching } from './log-matching'
+import { monotonicIndexes } from './monotonic-indexes'
 import { stateMachineSafety } from './state-machine-safety'
 import { became, boot, crash, violationsOf, lead, step, type RecordMaker } from './testing/moves'
 
@@ -320,21 +321,6 @@ const safe: readonly Row[] = [
     isBroken: true,
   },
   {
-    why: 'a server that goes back to an older snapshot',
-    moves: [step('S1', { log: '1a 1b', applied: 2, commit: 2 }), step('S1', { log: '1:1' })],
-    isBroken: true,
-  },
-  {
-    why: 'a commit index that falls',
-    moves: [step('S1', { log: '1a', commit: 1 }), step('S1', { log: '1a' })],
-    isBroken: true,
-  },
-  {
-    why: 'a commit index that is learned again after a crash',
-    moves: [step('S1', { log: '1a', commit: 1 }), boot('S1', { log: '1a' })],
-    isBroken: false,
-  },
-  {
     why: 'another command than was applied when the run began',
     moves: [step('S1', { log: '1a 1b', applied: 2 }), step('S2', { log: '1a 2c', applied: 2 })],
     begins: 1,
@@ -355,13 +341,32 @@ const safe: readonly Row[] = [
   })),
 ]
 
+const growing: typeof safe = [
+  {
+    why: 'a server that goes back to an older snapshot',
+    moves: [step('S1', { log: '1a 1b', applied: 2, commit: 2 }), step('S1', { log: '1:1' })],
+    isBroken: true,
+  },
+  {
+    why: 'a commit index that falls',
+    moves: [step('S1', { log: '1a', commit: 1 }), step('S1', { log: '1a' })],
+    isBroken: true,
+  },
+  {
+    why: 'a commit index that is learned again after a crash',
+    moves: [step('S1', { log: '1a', commit: 1 }), boot('S1', { log: '1a' })],
+    isBroken: false,
+  },
+]
+
 describe.each([
   { invariant: 'Election Safety', checker: electionSafety, rows: oneLeader },
   { invariant: 'Leader Append-Only', checker: leaderAppendOnly, rows: appendOnly },
   { invariant: 'Log Matching', checker: logMatching, rows: matching },
   { invariant: 'Leader Completeness', checker: leaderCompleteness, rows: complete },
   { invariant: 'State Machine Safety', checker: stateMachineSafety, rows: safe },
-])('$invariant (Figure 3)', ({ invariant, checker, rows }) => {
+  { invariant: 'Monotonic Indexes', checker: monotonicIndexes, rows: growing },
+])('$invariant', ({ invariant, checker, rows }) => {
   it.each(rows)('$why', ({ moves, begins, isBroken }) => {
     const broken = violationsOf((first) => [checker(first)], moves, begins)
     expect(broken).toEqual(isBroken ? [expect.objectContaining({ invariant })] : [])
@@ -385,4 +390,8 @@ it.each([
   ]
   const [broken] = violationsOf((first) => [leaderCompleteness(first)], moves, begins)
   expect(broken?.detail).toBe(`S2 led term 7 without what was committed up to ${words}`)
+})
+
+it.each(growing)('State Machine Safety holds for $why', ({ moves }) => {
+  expect(violationsOf((first) => [stateMachineSafety(first)], moves)).toEqual([])
 })

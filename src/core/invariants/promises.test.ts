@@ -534,6 +534,7 @@ describe.each([
 describe('what a scenario calls the invariants', () => {
   it.each([
     { list: 'violation', broken: [], expected: 'none' },
+    { list: 'violation', broken: ['Monotonic Indexes'], expected: 'StateMachineSafety' },
     {
       list: 'violation',
       broken: ['State Machine Safety', 'Terms and Votes', 'Leader Completeness'],

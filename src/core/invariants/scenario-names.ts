@@ -15,6 +15,8 @@ export const scenarioNames: Readonly<Record<Invariant, ScenarioName>> = {
   'Log Matching': { list: 'violation', name: 'LogMatching' },
   'Leader Completeness': { list: 'violation', name: 'LeaderCompleteness' },
   'State Machine Safety': { list: 'violation', name: 'StateMachineSafety' },
+  // Stored scenarios expect a falling index under this name.
+  'Monotonic Indexes': { list: 'violation', name: 'StateMachineSafety' },
   Durability: { list: 'broken', name: 'Durability' },
   'Terms and Votes': { list: 'broken', name: 'VoteOnce' },
   'Exactly Once': { list: 'broken', name: 'ExactlyOnce' },

@@ -19,10 +19,9 @@ interface Seen {
 }
 
 /**
- * No two servers ever apply different entries at the same index (§5.4.3). Also, a running server never reverts
- * what it has committed or applied. Servers that have applied up to the same index have equal values, whether
- * they executed the log or installed a snapshot (§7). If an entry is compacted in the step that applies it,
- * only the values are compared.
+ * No two servers ever apply different entries at the same index (§5.4.3). Servers that have applied up to the same
+ * index have equal values, whether they executed the log or installed a snapshot (§7). If an entry is compacted
+ * in the step that applies it, only the values are compared.
  */
 export function stateMachineSafety(first: World): Checker {
   const entries = createMemory<number, Seen>()
@@ -30,9 +29,8 @@ export function stateMachineSafety(first: World): Checker {
 
   function findViolation(server: Server, before?: Server): Violation | null {
     const isSameLife = before?.incarnation === server.incarnation
-    const fell = isSameLife ? checkNoRegression(before, server) : null
     const from = isSameLife ? before.lastApplied : 0
-    if (fell !== null || (isSameLife && from === server.lastApplied)) return fell
+    if (isSameLife && server.lastApplied <= from) return null
     return checkEntries(server, from) ?? checkValues(server) ?? checkFirstCommit(server, from)
   }
 
@@ -76,20 +74,6 @@ function otherAt(known: Memory<number, Seen>, index: number, mine: Seen): Server
   const before = known.get(index)
   if (before === undefined) known.set(index, mine)
   return before === undefined || before.digest === mine.digest ? null : before.by
-}
-
-function checkNoRegression(before: Server, after: Server): Violation | null {
-  const { id } = after
-  if (after.lastApplied < before.lastApplied) {
-    return regression(`${id} went back from entry ${before.lastApplied} to ${after.lastApplied}.`)
-  }
-  const [was, is] = [before.raft.commitIndex, after.raft.commitIndex]
-  return is < was ? regression(`${id} went back from commit index ${was} to ${is}.`) : null
-}
-
-/** Figure 2 says that both indexes only grow. A fall doesn't show that two servers apply different entries. */
-function regression(detail: string): Violation {
-  return { ...violation(detail), shownAs: 'Monotonic Indexes' }
 }
 
 function violation(detail: string): Violation {

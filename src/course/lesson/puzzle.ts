@@ -105,8 +105,8 @@ function followRun(start: World): FollowedRun {
   const violated = new Set<string>()
   let world = start
   function note(violation: Violation | null = null): void {
-    // With `shownAs`, the checker has seen less than the property's name claims.
-    if (violation !== null && violation.shownAs === undefined)
+    // An `expect` line counts a falling index as `StateMachineSafety`, but a goal asks for the property itself.
+    if (violation !== null && violation.invariant !== 'Monotonic Indexes')
       violated.add(scenarioNames[violation.invariant].name)
   }
   for (const { initial } of checkers) note(initial)

@@ -1,4 +1,3 @@
-import { shownName } from '../../core/invariants/shown-name'
 import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
 import type { Audit } from '../../runtime/cluster/cluster'
 import type { ChaosVerdict } from './report'
@@ -20,7 +19,7 @@ export function verdictOf(evidence: Evidence): ChaosVerdict {
   const { audit, answers, wrongAppend, written, faults, hasRecovered } = evidence
   const [[violation], [answer]] = [audit.violations, answers.wrong]
   if (violation !== undefined)
-    return fail(`${shownName(violation)}: ${violation.detail}`, violation.event)
+    return fail(`${violation.invariant}: ${violation.detail}`, violation.event)
   if (answer !== undefined) return fail(answer.sentence, answer.event)
   if (wrongAppend !== null) return fail(wrongAppend, null)
   if (audit.divergence !== null)

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest'
 import { searchSize } from '../../core/lib/testing/search-size'
 import { sentencesOf } from '../../core/explain/sentences'
 import { createCheckedFold } from '../../core/invariants/checked-fold'
-import { shownName } from '../../core/invariants/shown-name'
 import { RequestError } from '../../core/lib/request-error'
 import { defaultRaftOptions, paperOptions } from '../../core/raft/index'
 import { ruleNames, type RuleName } from '../../core/raft/rule-table'
@@ -105,7 +104,7 @@ function blamedRules(first: World, steps: readonly RecordedStep[]) {
   return new Map(
     fold.violations().map((symptom) => {
       const until = steps.filter(({ event }) => event <= symptom.event)
-      return [shownName(symptom), finish(findMistake({ first, steps: until, symptom }))?.rule]
+      return [symptom.invariant, finish(findMistake({ first, steps: until, symptom }))?.rule]
     }),
   )
 }
@@ -251,8 +250,8 @@ it.each(fewSeeds)(
   async (seed) => {
     const { first, steps } = await playActs(minorityActs(seed), seed, paperOptions)
     const blamed = blamedRules(first, steps)
-    const broken = ['Durability', 'Leader Completeness', 'State Machine Safety'].filter((name) =>
-      blamed.has(name),
+    const broken = (['Durability', 'Leader Completeness', 'State Machine Safety'] as const).filter(
+      (name) => blamed.has(name),
     )
     expect(broken).not.toEqual([])
     expect(broken.filter((name) => blamed.get(name) !== 'majorityCommits')).toEqual([])

@@ -63,7 +63,6 @@ export interface Audit {
   /** The invariants that broke, each once. */
   readonly violations: readonly {
     readonly invariant: string
-    readonly shownAs?: string
     readonly detail: string
     readonly command?: NamedCommand
     readonly event: number

@@ -1,4 +1,3 @@
-import { shownName } from '../../core/invariants/shown-name'
 import { shownBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { lastPlot } from '../../playground/story/timeline/plot-versions'
 import { violationReason } from '../../playground/story/violation-words'
@@ -10,5 +9,5 @@ export function BrokenSentence({ violation }: { readonly violation: FoundViolati
   const reason = useFrameStore(useStores().debugStore, (state) =>
     violationReason(violation, lastPlot(shownBranch(state).timeline.plot).episodes),
   )
-  return `${shownName(violation)} was broken at event ${violation.event}: ${reason}`
+  return `${violation.invariant} was broken at event ${violation.event}: ${reason}`
 }

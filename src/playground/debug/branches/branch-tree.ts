@@ -1,4 +1,3 @@
-import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { worldHash } from '../../../core/world/hash'
@@ -153,12 +152,7 @@ export class BranchTree {
   violate(id: string, violation: Audit['violations'][number]): void {
     const branch = this.branch(id)
     if (branch.violations.some((each) => each.invariant === violation.invariant)) return
-    const timeline = withViolation(
-      branch.timeline,
-      violation.event,
-      shownName(violation),
-      violation,
-    )
+    const timeline = withViolation(branch.timeline, violation.event, violation.invariant, violation)
     this.update(id, { timeline, violations: [...branch.violations, violation] })
   }
 

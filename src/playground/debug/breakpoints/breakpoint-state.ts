@@ -1,4 +1,3 @@
-import { shownName } from '../../../core/invariants/shown-name'
 import type { Audit, RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
 import type { Breakpoint, SetBreakpoint } from '../../../runtime/recording/breakpoint'
@@ -60,7 +59,7 @@ export class BreakpointState {
     const violation = violations.find((each) => each.event === event)
     const isOn = this.#all().some(({ breakpoint }) => breakpoint.type === 'violation')
     if (violation === undefined || !isOn) return null
-    return { sentence: `${shownName(violation)} is violated`, breakpoint: { type: 'violation' } }
+    return { sentence: `${violation.invariant} is violated`, breakpoint: { type: 'violation' } }
   }
 
   /** The violations of a run that were not reported before. */

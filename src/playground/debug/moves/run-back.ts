@@ -1,4 +1,3 @@
-import { shownName } from '../../../core/invariants/shown-name'
 import { digest } from '../../../core/lib/digest'
 import { RequestError } from '../../../core/lib/request-error'
 import type { Breakpoint } from '../../../runtime/recording/breakpoint'
@@ -28,7 +27,7 @@ export async function runBackUntil(
   const shown = isAtHit ? current.event : context.shownWorld().count
   function brokenAt(event: number): string | null {
     const violation = violations.find((each) => each.event === event)
-    return violation === undefined ? null : `${shownName(violation)} is violated`
+    return violation === undefined ? null : `${violation.invariant} is violated`
   }
   await context.work('Running back', async (report) => {
     for (let last = shown - 1; last > earliest; last -= slice) {

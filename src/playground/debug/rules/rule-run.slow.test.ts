@@ -55,18 +55,13 @@ it.each([
   ['matchOnlyGrows', 'Monotonic Indexes'],
   ['ignoreStaleSnapshots', 'Monotonic Indexes'],
   ['commitOnlyMatched', 'State Machine Safety'],
-] as const)(
-  '%s: people are told of %s, and programs read the released name',
-  async (rule, name) => {
-    const debug = openDebugger(openSimulatedCluster(plainHeader))
-    await debug.open((await recordRuleRun(rule)).run)
-    const withoutRule = debug.state().branches[2]
-    expect(withoutRule?.timeline.violations.map(({ invariant }) => invariant)).toContain(name)
-    expect(withoutRule?.violations.map(({ invariant }) => invariant)).toContain(
-      'State Machine Safety',
-    )
-  },
-)
+] as const)('%s: people and programs are told of %s', async (rule, name) => {
+  const debug = openDebugger(openSimulatedCluster(plainHeader))
+  await debug.open((await recordRuleRun(rule)).run)
+  const withoutRule = debug.state().branches[2]
+  expect(withoutRule?.timeline.violations.map(({ invariant }) => invariant)).toContain(name)
+  expect(withoutRule?.violations.map(({ invariant }) => invariant)).toContain(name)
+})
 
 it.each([
   ['majorityElects', 'becameLeader'],

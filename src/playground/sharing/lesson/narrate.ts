@@ -1,4 +1,3 @@
-import { shownName } from '../../../core/invariants/shown-name'
 import { newWorld } from '../../../core/world/new-world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { inSlices } from '../../../runtime/recording/in-slices'
@@ -72,7 +71,7 @@ async function sentencesOf(scenario: Scenario): Promise<ReadonlyMap<number, stri
     if (event.type === 'records') timeline = event.steps.reduce(extendTimeline, timeline)
     if (event.type === 'audit')
       for (const violation of event.audit.violations)
-        timeline = withViolation(timeline, violation.event, shownName(violation), violation)
+        timeline = withViolation(timeline, violation.event, violation.invariant, violation)
   })
   const sentences = new Map<number, string>()
   /** The last event after each line since the latest jump. */

@@ -1,6 +1,5 @@
 import { count } from '../../../core/explain/words'
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
-import { shownName } from '../../../core/invariants/shown-name'
 import { RequestError } from '../../../core/lib/request-error'
 import { newWorld } from '../../../core/world/new-world'
 import { serversOf } from '../../../core/world/queries'
@@ -85,7 +84,7 @@ export function* storyOfRun(
     yield i / run.records.length
   }
   for (const violation of fold.violations())
-    timeline = withViolation(timeline, violation.event, shownName(violation), violation)
+    timeline = withViolation(timeline, violation.event, violation.invariant, violation)
   return { timeline, story: storyOf(timeline), last: fold.world() }
 }
 

@@ -70,5 +70,5 @@ export const otherCheckerNames = namesIn('broken')
 
 function namesIn(list: ScenarioName['list']): readonly string[] {
   const listed = Object.values(scenarioNames).filter((each) => each.list === list)
-  return listed.map(({ name }) => name).sort()
+  return [...new Set(listed.map(({ name }) => name))].sort()
 }

@@ -1,4 +1,3 @@
-import { shownName } from '../../../core/invariants/shown-name'
 import type { Invariant } from '../../../core/invariants/checker'
 import type { Audit } from '../../../runtime/cluster/cluster'
 import type { Branch } from '../../../playground/debug/debugger'
@@ -21,7 +20,7 @@ export function safetyWords(
   isDiverged: boolean,
 ): VerdictWords {
   const [[violation], [answer]] = [violations, wrong]
-  const broken = violation && `${shownName(violation)}: ${violation.detail}`
+  const broken = violation && `${violation.invariant}: ${violation.detail}`
   if (isDiverged) return notKnown(divergedSentence(broken ?? answer?.sentence))
   if (violation !== undefined && broken !== undefined) {
     const text = `${count(invariantsOf(violations).length, 'safety rule')} broken`
@@ -77,11 +76,11 @@ const faultWords = new Map(
     'Exactly Once': 'a command ran twice',
     'Configuration Overlap': 'majorities need not overlap',
     Linearizability: 'an answer was wrong',
-  } satisfies Record<Invariant | 'Monotonic Indexes', string | null>),
+  } satisfies Record<Invariant, string | null>),
 )
 
 function invariantsOf(violations: Audit['violations']): readonly string[] {
-  return [...new Set(violations.map(shownName))]
+  return [...new Set(violations.map(({ invariant }) => invariant))]
 }
 
 /** What the checks find in a replay that differs may never have happened in the run. */

@@ -1,7 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
 import { capital, grouped } from '../../../core/explain/words'
-import { shownName } from '../../../core/invariants/shown-name'
 import { chainOf, type Link } from '../../../playground/debug/why/chain'
 import { effectOf, type Effect } from '../../../playground/debug/why/effect'
 import { markMistake } from '../../../playground/debug/why/mark-mistake'
@@ -136,9 +135,9 @@ function SymptomLine({ event, links, isRevealed }: SymptomLineProps) {
   const broken = useFrameStore(useStores().debugStore, (state) => {
     const { episodes } = lastPlot(shownBranch(state).timeline.plot)
     return violations.map((each) =>
-      links === undefined || shownName(each) === explained
-        ? `${brokenText([shownName(each)])}.`
-        : `${shownName(each)}: ${violationReason(each, episodes)}`,
+      links === undefined || each.invariant === explained
+        ? `${brokenText([each.invariant])}.`
+        : `${each.invariant}: ${violationReason(each, episodes)}`,
     )
   })
   return (
@@ -154,14 +153,14 @@ function NextViolation({ after }: { readonly after: number }) {
   const { run } = useRequest('notice')
   const next = useFrameStore(debugStore, (state) => {
     const { violations } = shownBranch(state)
-    const known = violations.filter(({ event }) => event <= after).map(shownName)
-    return violations.find((each) => !known.includes(shownName(each)))
+    const known = violations.filter(({ event }) => event <= after).map(({ invariant }) => invariant)
+    return violations.find((each) => !known.includes(each.invariant))
   })
   if (next === undefined) return null
   const show = () => cluster.goTo(next.event).then(() => lookAtEvent(viewStore, next.event))
   return (
     <button type="button" className="btn" onClick={() => run(show)}>
-      Broken later: {shownName(next)}
+      Broken later: {next.invariant}
     </button>
   )
 }
