@@ -73,7 +73,7 @@ describe('what can’t be opened whole says so in one sentence:', () => {
   it.each([
     [
       'huge.raftrun.json',
-      () => new Uint8Array(60_000_000),
+      () => 'x'.repeat(60_000_000),
       'This file is too large: a recorded run has 50 MB at most.',
     ],
     [
