@@ -37,6 +37,11 @@ it.each([
   ['Windows-1252', Buffer.from('put bär=1', 'latin1'), saveAsUtf8],
   ['UTF-16 without a byte order mark', utf16('put x=1'), saveAsUtf8],
   ['UTF-16 appended to UTF-8', Buffer.concat([Buffer.from(text), utf16('put x=1')]), saveAsUtf8],
+  [
+    'UTF-8 appended to UTF-16',
+    Buffer.concat([utf16('\ufeff{}\n'), Buffer.from('{"a":1}\n')]),
+    saveAsUtf8,
+  ],
   ['UTF-8 that is cut inside a character', Buffer.from(text).subarray(0, -1), saveAsUtf8],
   ['UTF-16 that is cut inside a character', utf16(`\ufeff${text}`).subarray(0, -2), saveAsUtf8],
   ['zip', Buffer.from('PK\x03\x04\x14\0 and more'), 'unpack it'],
