@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { page, userEvent } from 'vitest/browser'
 
 import { button, choose, openSite, server, showsTexts } from '../../app/testing/open-site'
+import { get } from '../../../core/lib/persistent-map'
 import { defaultSettings } from '../../../runtime/cluster/reload/settings'
 import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
 
@@ -63,6 +64,22 @@ describe('the sandbox runs on', () => {
     expect(sandbox.state()).toMatchObject({ own: live, shown: live })
     await raft.until(({ speed }) => speed > 0)
     expect(await raft.get('x')).toMatchObject({ reply: { value: 'fork' } })
+  })
+
+  it('in a fork that has every answer which came before it', async () => {
+    const { raft, put, sandbox } = await openRunning()
+    for (const value of ['1', '2', '3', '4', '5']) {
+      await put(value)
+      await raft.fork()
+      const { live, branches } = sandbox.state()
+      const { clients, servers } = await sandbox.worldAt(branches.at(-1)?.base ?? 0, live)
+      expect(Object.values(clients).flatMap(({ pending }) => pending)).toEqual([])
+      const stored = Object.values(servers).map(
+        ({ server }) => server && get(server.store.values, 'x'),
+      )
+      expect(stored).toContain(value)
+      await raft.play()
+    }
   })
 
   it('after Play and Pause in “what if”s of two demos', async () => {
