@@ -213,11 +213,31 @@ test.describe('with one server', () => {
     await expectFinalFailure(cluster, 'The results of a load were lost')
   })
 
-  test('a load in a branch that was left fails the test', async ({ cluster }) => {
+  test('a load is checked in its branch, although the test has left that', async ({ cluster }) => {
+    await (await cluster.load({ commands: 3 })).finish()
+    const { event } = await cluster.page.evaluate(() => window.raft.where())
+    await cluster.delete('key-0')
+    await cluster.page.evaluate((past) => window.raft.goTo(past), event)
+    await cluster.page.evaluate(() => window.raft.fork())
+    await cluster.reload()
+    await expectFinalFailure(cluster, 'Lost commands: 0.')
+  })
+
+  test('a reload continues the opened run in which the test has acted', async ({ cluster }) => {
     await cluster.open('cluster S1\ntimeout S1')
-    await cluster.load({ commands: 3 })
-    await cluster.page.evaluate(() => window.raft.backToOwn())
-    await expectFinalFailure(cluster, 'A load cannot be checked')
+    await cluster.play()
+    await cluster.put('x', '1')
+    await cluster.reload()
+    expect(await cluster.get('x')).toBe('1')
+    await expect(cluster).toBeLinearizable()
+  })
+
+  test('a load passes although the test ends on a demo', async ({ cluster }) => {
+    const { page } = cluster
+    await (await cluster.load({ commands: 3 })).finish()
+    await page.goto(`${page.url().replace(/#.*/u, '')}#/demo/write`)
+    await cluster.until(({ mode }) => mode === 'review')
+    await expect(cluster).toBeLinearizable()
   })
 
   test('correct loads pass after a new cluster, a fork and a closed page', async ({ cluster }) => {

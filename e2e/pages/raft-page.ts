@@ -26,7 +26,7 @@ export type { RaftState }
 const patienceMs = 60_000
 
 /** In real time a busy machine delays heartbeats. With the paper's Raft, each delay would cost an election. */
-export const productionOptions = { preVote: true, checkQuorum: true }
+export const productionOptions = { preVote: true, checkQuorum: true, sticky: true }
 
 /** A browser tab with the playground. Most methods call `window.raft`. */
 export class RaftPage {

@@ -90,3 +90,31 @@ function inWords({ id, status, role, term, lastIndex, commitIndex }: ServerState
   if (status !== 'up') return `  ${id}: ${status === 'down' ? 'crashed' : status}`
   return `  ${id}: ${role} in term ${term}, log ends at ${lastIndex}, commit index ${commitIndex}`
 }
+
+/** The ids of the branches of the run that is shown, oldest first, and those of the own and the live one. */
+export function branchesIn(
+  page: Page,
+): Promise<{ readonly own: string; readonly live: string; readonly ids: readonly string[] }> {
+  return page.evaluate(() => {
+    const { own, live, branches } = window.raft.debug.state()
+    return { own, live, ids: branches.map(({ id }) => id) }
+  })
+}
+
+/**
+ * Lets the servers go on from the end of a branch. If the page doesn't have it, it is from before a reload, and the
+ * sandbox's first branch has started from its disks.
+ */
+export function continueBranch(page: Page, branch: string): Promise<void> {
+  return page.evaluate(async (wanted) => {
+    const { raft } = window
+    const find = () => raft.debug.state().branches.find(({ id }) => id === wanted)
+    if (find() === undefined) await raft.backToOwn()
+    const { own, live, branches } = raft.debug.state()
+    const { id = own, length = 0 } = find() ?? branches[0] ?? {}
+    if (id === own) return raft.backToOwn()
+    if (id === live) return raft.backToPresent()
+    await raft.goTo(length, id)
+    await raft.fork()
+  }, branch)
+}

@@ -4,11 +4,17 @@ import type { Audit } from '../../src/runtime/cluster/cluster'
 import type { Recorded } from '../../src/core/world/replay'
 import { reasonOf } from '../../src/core/lib/reason-of'
 
-/** A cluster from a page load or `newCluster` to the next one. The page forgets its runs after that. */
+/**
+ * A cluster from a page load or `newCluster` to the next one. The page forgets its runs after that. A demo, a lesson or a
+ * link that the test opens is a session of its own.
+ */
 export interface Session {
-  /** The branch of the page's own cluster, which a reload continues. */
-  readonly own: string
-  readonly name: string
+  /** The branch with which it began. */
+  readonly first: string
+  /** The branch that has the disks, which a reload continues. An act in another branch moves them there. */
+  own: string
+  /** The name of the stored cluster; null for the run of a demo, a lesson or a link. */
+  readonly name: string | null
   /** The session whose databases it started from; null for a new cluster. */
   readonly previous: Session | null
   /** The branches whose servers ran, by id. */
@@ -36,10 +42,11 @@ export interface RunProblem {
 
 /** What the page reports about its live branch, whenever that changes. */
 interface Report extends Pick<Audit, 'divergence' | 'violations'> {
+  readonly first: string
   readonly own: string
   readonly live: string
   readonly base: number
-  readonly name: string
+  readonly name: string | null
   readonly isRestored: boolean
 }
 
@@ -51,7 +58,8 @@ const unread =
  * pages. The page pushes its findings at once. Recordings are large, so they are read only when they are needed.
  */
 export class Ledger {
-  readonly sessions: Session[] = []
+  /** The one that was shown last comes last. */
+  sessions: readonly Session[] = []
   private page: Page | null = null
   /** The session whose recordings were read for the last time, because it was about to end. */
   private sealed: Session | null = null
@@ -110,14 +118,19 @@ export class Ledger {
     this.sealed = depth === 'final' ? session : null
   }
 
-  private add({ own, live, base, name, isRestored, ...audit }: Report): Session {
-    let session = this.sessions.find((each) => each.own === own)
-    if (session === undefined) {
-      this.endSession()
-      const previous = this.sessions.findLast((each) => isRestored && each.name === name) ?? null
-      session = { own, name, previous, branches: new Map([[own, newBranch(0)]]) }
-      this.sessions.push(session)
+  private add({ first, own, live, base, name, isRestored, ...audit }: Report): Session {
+    const session = this.sessions.find((each) => each.first === first) ?? {
+      first,
+      own,
+      name,
+      previous: this.sessions.findLast((each) => isRestored && each.name === name) ?? null,
+      branches: new Map([[first, newBranch(0)]]),
     }
+    if (session !== this.sessions.at(-1)) {
+      this.endSession()
+      this.sessions = [...this.sessions.filter((each) => each !== session), session]
+    }
+    session.own = own
     const branch = session.branches.get(live) ?? newBranch(base)
     session.branches.set(live, branch)
     addFindings(branch, audit)
@@ -171,8 +184,10 @@ async function watchInPage(): Promise<Report> {
   }
   if (host.raftKitLatest !== undefined) return host.raftKitLatest
   const { debug } = window.raft
-  const name = new URL(location.href).searchParams.get('cluster') ?? 'main'
-  const restored = window.raft.state().storage === 'memory' ? null : debug.state().own
+  const cluster = new URL(location.href).searchParams.get('cluster') ?? 'main'
+  const isStored = window.raft.state().storage !== 'memory'
+  /** The first branch of the sandbox. Any later session of it is a new cluster. */
+  let restored: string | undefined
   let audit: Audit | null = null
   let sent = ''
   debug.subscribe((event) => {
@@ -182,7 +197,11 @@ async function watchInPage(): Promise<Report> {
   debug.watch(({ own, live, branches }) => {
     const base = branches.find(({ id }) => id === live)?.base ?? 0
     const { divergence = null, violations = [] } = audit ?? {}
-    const report = { own, live, base, name, isRestored: own === restored, divergence, violations }
+    const first = branches[0]?.id ?? own
+    const name = branches[0]?.origin === 'blank' ? null : cluster
+    if (name !== null) restored ??= first
+    const isRestored = isStored && first === restored
+    const report = { first, own, live, base, name, isRestored, divergence, violations }
     const text = JSON.stringify(report)
     if (text !== sent) host.raftKitLatest = host.raftKitReport(report).then(() => report)
     sent = text

@@ -20,7 +20,8 @@ async function sessionOf(text: string): Promise<Session> {
       findings: [],
       isVerified: false,
     })
-  return { own: debug.state().own, name: 'main', previous: null, branches }
+  const { own } = debug.state()
+  return { first: own, own, name: 'main', previous: null, branches }
 }
 
 it('finds a violation in a branch that was left before the page reported it', async () => {

@@ -102,14 +102,14 @@ function branchPicture({ recording, findings }: BranchCopy): string | null {
 
 /** The operations that lead to the end of a branch, or the reason why they are not known. */
 function historyOf(
-  { branches, own, previous }: Session,
+  { branches, first, previous }: Session,
   id: string,
 ): readonly HistoryOperation[] | string {
   const recording = branches.get(id)?.recording ?? `there is no branch ${id}.`
   if (typeof recording === 'string') return recording
   const operations = historyOfRun(recording)
   // A scenario or an opened run owes nothing to the cluster's databases.
-  if (previous === null || recording.header.run !== own) return operations
+  if (previous === null || recording.header.run !== first) return operations
   const earlier = historyOf(previous, previous.own)
   return typeof earlier === 'string' ? earlier : joinHistories([earlier, operations])
 }

@@ -1,8 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test'
 
 import type { ServerState } from '../../src/playground/api/snapshot'
+import { hasOwnRun, parseRoute } from '../../src/route'
 import type { Gate } from './hold'
-import { until } from './in-page'
+import { branchesIn, continueBranch, until } from './in-page'
 import { Ledger } from './ledger'
 import { Load, type LoadOptions } from './load'
 import type { TestStep } from './steps'
@@ -37,8 +38,8 @@ export class Watched {
   readonly routedPages: Page[] = []
   requestCount = 0
   readonly requestFaults: RequestFault[] = []
-  /** The loads that are not checked yet. `branch` is null for the own cluster, whose databases outlive the page. */
-  private loads: { readonly load: Load; readonly branch: string | null }[] = []
+  /** The loads that are not checked yet, with the branch that each ran in. */
+  private loads: { readonly load: Load; readonly branch: string }[] = []
   private loadCount = 0
   private loadAddress = ''
 
@@ -63,24 +64,26 @@ export class Watched {
       const to = URL.canParse(String(address), from)
         ? new URL(String(address), from)
         : new URL('about:blank')
-      if (to.hash !== '' && to.href.split('#')[0] === from.href.split('#')[0]) return
-      await leave(to.origin === from.origin && clusterName(to) !== clusterName(from))
+      const isSameDocument = to.hash !== '' && to.href.split('#')[0] === from.href.split('#')[0]
+      if (!isSameDocument)
+        await leave(to.origin === from.origin && clusterName(to) !== clusterName(from))
+      else if (bringsRun(from) || bringsRun(to)) await leave(true)
     })
   }
 
   async startLoad(options: LoadOptions): Promise<Load> {
     const prefix = ++this.loadCount === 1 ? '' : `load-${this.loadCount}-`
-    const branch = await liveBranch(this.page)
+    const branch = (await branchesIn(this.page)).live
     const load = await Load.start(this.page, { prefix, ...options })
     this.loads.push({ load, branch })
     this.loadAddress = this.page.url().replace(/#.*/, '')
     return load
   }
 
-  /** Saves what the page is about to forget. `isForGood`: the databases go too. */
+  /** Saves what the page is about to forget. `isForGood`: no later page continues the databases. */
   async beforeLeaving(isForGood: boolean): Promise<void> {
     try {
-      if (isForGood || this.loads.some(({ branch }) => branch !== null)) await this.checkLoads()
+      await (isForGood ? this.checkLoads() : this.checkLoadsBesideDisks())
       await Promise.all(this.loads.map(({ load }) => load.interrupt()))
       await this.ledger.update('final')
     } catch (error) {
@@ -95,16 +98,9 @@ export class Watched {
     this.loads = []
     try {
       if (!(await this.ledger.isRunning())) await this.reopen()
-      // Going back to the own cluster ends any other branch, so its loads come last.
-      for (const isOwn of [false, true]) {
-        const group = loads.filter(({ branch }) => (branch === null) === isOwn)
-        if (group.length === 0) continue
-        await resume(this.page, isOwn)
-        const live = await liveBranch(this.page)
-        if (group.some(({ branch }) => branch !== live))
-          throw new Error(
-            'A load cannot be checked, because the test left the branch that it ran in.',
-          )
+      for (const [branch, group] of Map.groupBy(loads, (each) => each.branch)) {
+        await continueBranch(this.page, branch)
+        await letTimeRun(this.page)
         await Promise.all(group.map(({ load }) => load.stop()))
         const servers = await heal(this.page, this.timeoutMs)
         for (const { load } of group) await load.expectExactlyOnce(servers)
@@ -112,6 +108,16 @@ export class Watched {
     } catch (error) {
       this.problems.push(error as Error)
     }
+  }
+
+  /** The next page knows only the branch that has the disks, so a load of any other branch must be checked now. */
+  private async checkLoadsBesideDisks(): Promise<void> {
+    if (this.loads.length === 0 || !(await this.ledger.isRunning())) return
+    const { own, ids } = await branchesIn(this.page)
+    const branchOf = (branch: string) => (ids.includes(branch) ? branch : ids[0])
+    if (this.loads.every(({ branch }) => branchOf(branch) === own)) return
+    await this.checkLoads()
+    await continueBranch(this.page, own)
   }
 
   private async reopen(): Promise<void> {
@@ -150,22 +156,19 @@ function clusterName({ searchParams }: URL): string {
   return searchParams.get('cluster') ?? 'main'
 }
 
-function liveBranch(page: Page): Promise<string | null> {
-  return page.evaluate(() => {
-    const { own, live } = window.raft.debug.state()
-    return live === own ? null : live
-  })
+/** Whether an address is that of a demo, a lesson or a link, whose run takes the place of the test's cluster. */
+function bringsRun({ hash }: URL): boolean {
+  const page = parseRoute(hash)
+  return page !== null && hasOwnRun(page)
 }
 
-/** Shows the present, and lets time run. */
-function resume(page: Page, isOwn: boolean): Promise<void> {
-  return page.evaluate(async (toOwn) => {
+function letTimeRun(page: Page): Promise<void> {
+  return page.evaluate(async () => {
     const { raft } = window
-    await (toOwn ? raft.backToOwn() : raft.backToPresent())
     if (raft.state().speed > 0) return
     await raft.setSpeed(1)
     await raft.play()
-  }, isOwn)
+  })
 }
 
 /** Ends cuts, loss, crashes and freezes, waits until every member has everything, and returns the members. */

@@ -19,7 +19,7 @@ const rounds = 28
 export async function why(): Promise<Result[]> {
   const round = [crashLeader, put('1'), restart, cutOffTwo, put('2'), heal]
   const acts = Array.from({ length: rounds }, () => round).flat()
-  const { first, steps } = await playActs(acts, 1, { ...paperOptions, sticky: false })
+  const { first, steps } = await playActs(acts, 1, paperOptions)
   const timeline = steps.reduce(extendTimeline, newTimeline(first))
   const source = {
     events: async (from: number, to: number) =>

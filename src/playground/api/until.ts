@@ -1,9 +1,16 @@
 import { RequestError } from '../../core/lib/request-error'
-import type { Debugger } from '../debug/debugger'
 import { whyNoCommit } from '../../core/explain/why-no-commit'
 import { unknownName } from '../../core/lib/near-word'
-import type { ClusterStore } from '../store/cluster-store'
-import type { RaftState } from './snapshot'
+import type { Run } from '../store/shown-run-store'
+import { snapshotOf, type RaftState } from './snapshot'
+
+export function stateOf({ cluster, clusterStore }: Run): RaftState {
+  return snapshotOf(clusterStore.getState(), cluster.worldNow())
+}
+
+export function isAnyServerUp({ servers }: RaftState): boolean {
+  return servers.some(({ isUp }) => isUp)
+}
 
 /** `raft.until`: waits for a state. */
 export type Until = (
@@ -11,7 +18,8 @@ export type Until = (
   options?: { readonly timeoutMs?: number },
 ) => Promise<RaftState>
 
-export function createUntil(state: () => RaftState, cluster: Debugger, store: ClusterStore): Until {
+/** `subscribe` calls its listener whenever the state of the shown run may have changed. */
+export function createUntil(shown: () => Run, subscribe: (look: () => void) => () => void): Until {
   return async (predicate, options = {}) => {
     const unknown = Object.keys(options).find((name) => name !== 'timeoutMs')
     if (unknown !== undefined) throw new RequestError(unknownName('option', unknown, ['timeoutMs']))
@@ -28,7 +36,7 @@ export function createUntil(state: () => RaftState, cluster: Debugger, store: Cl
       }
       const look = () => {
         try {
-          const now = state()
+          const now = stateOf(shown())
           const result: unknown = predicate(now)
           // A promise is truthy, whatever it resolves with.
           if (result instanceof Promise)
@@ -40,22 +48,23 @@ export function createUntil(state: () => RaftState, cluster: Debugger, store: Cl
       }
       const late = () => {
         const missed = `The condition was not met within ${timeoutMs} ms.`
-        end(() => reject(new Error(missed + whyNot(state(), cluster, store))))
+        end(() => reject(new Error(missed + whyNot(shown()))))
       }
       const timer = setTimeout(late, timeoutMs)
-      const unsubscribe = store.subscribe(look)
+      const unsubscribe = subscribe(look)
       look()
     })
   }
 }
 
 /** A hint on why the state was not reached. */
-function whyNot({ mode }: RaftState, cluster: Debugger, store: ClusterStore): string {
-  const { stop } = cluster.state()
+function whyNot(run: Run): string {
+  const { mode } = stateOf(run)
+  const { stop } = run.cluster.state()
   if (stop !== null) return ` Time is paused, because ${stop.sentence}.`
   if (mode === 'paused') return ' Time is paused.'
   if (mode === 'review') return ' The page shows the past.'
-  const { world } = store.getState()
+  const { world } = run.clusterStore.getState()
   const cause = world === null ? null : whyNoCommit(world, null)
   return cause === null ? '' : ` Nothing can be committed – ${cause}.`
 }

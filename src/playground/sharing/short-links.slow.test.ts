@@ -225,10 +225,6 @@ describe('a slow or full disk', () => {
     const author = openDebugger(openSimulatedCluster(plainHeader))
     await author.request({ type: 'disk', server: s1, delayMs: 0, isFull: true })
     await author.request({ type: 'disk', server: s2, delayMs: 200, isFull: false })
-    expect(author.diskChanges(author.state().live)).toMatchObject([
-      { request: { type: 'disk', server: s1, isFull: true } },
-      { request: { type: 'disk', server: s2, delayMs: 200 } },
-    ])
     const recorded = await author.recording(Infinity)
     const { world, sentences } = tell(recorded)
     const view = {

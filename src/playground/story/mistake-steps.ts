@@ -10,7 +10,7 @@ export function withMistake(
   const { length: place } = steps.filter((step) => step.event < event)
   const next = steps[place]
   const substeps = next?.substeps?.filter((each) => each.event !== event) ?? []
-  const title = act === undefined ? 'The mistake' : `The mistake: ${act}`
+  const title = `The mistake: ${act}`
   if (next?.event === event) {
     // A violation has a stage only if it is joined with a step, whose title tells what the server does.
     const isOnlyViolation = next.kind === 'violation' && next.stage === undefined

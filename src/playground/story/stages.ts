@@ -9,7 +9,7 @@ type Stage = readonly (string | number | boolean | null | undefined)[]
 
 /**
  * How far an episode has come. Next stops at a step that has grown only if this has changed, so one more vote or copy
- * is no new stage. Scripts rely on where Next stops.
+ * is no new stage.
  */
 export function stageOf(episode: Episode): string {
   return partsOf(episode).join()

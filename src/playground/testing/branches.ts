@@ -18,7 +18,6 @@ export function branch(id: string, length: number, parent: Branch['parent'] = nu
     timeline: newTimeline(newWorld(scenarioHeader)),
     earliest: 0,
     violations: [],
-    diskChanges: [],
     isCompared: false,
     divergence: null,
   }

@@ -28,7 +28,7 @@ async function openClass(size = 5, seed = 1, options: Partial<RaftOptions> = {},
     ...plainHeader,
     servers,
     seed,
-    options: { ...paperOptions, sticky: false, ...options },
+    options: { ...paperOptions, ...options },
   }
   const told = toldCluster(header)
   const { cluster, world } = told

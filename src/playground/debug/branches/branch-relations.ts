@@ -1,4 +1,4 @@
-import type { Branch, DebugState, Point } from '../debugger'
+import type { Branch, Point } from '../debugger'
 
 /**
  * The last event that two branches share, and the branch in which it happened; null if they share
@@ -28,17 +28,4 @@ export function lineOf(
     branch = branches.find((each) => each.id === next?.branch)
   }
   return line
-}
-
-/** The oldest branch with which a branch shares events. A scenario or a lesson begins anew, and shares none. */
-export function rootOf(
-  branches: readonly Branch[],
-  id: string,
-): ReturnType<typeof lineOf>[number] | undefined {
-  return lineOf(branches, id).findLast(({ until }) => until > 0)
-}
-
-export function shareEvents({ branches }: DebugState, ...pair: [string, string]): boolean {
-  const [a, b] = pair.map((id) => rootOf(branches, id)?.branch ?? id)
-  return a === b
 }

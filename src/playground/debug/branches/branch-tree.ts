@@ -3,7 +3,7 @@ import { RequestError } from '../../../core/lib/request-error'
 import { worldHash } from '../../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
-import type { Branch, DiskChange, Point } from '../debugger'
+import type { Branch, Point } from '../debugger'
 import type { MistakeMark } from '../../story/timeline/mark'
 import {
   extendTimeline,
@@ -28,8 +28,6 @@ import {
 export class BranchTree {
   /** By id, oldest first. */
   readonly #branches = new Map<string, StoredBranch>()
-  /** The ids of branches elsewhere. */
-  reservedIds: readonly string[] = []
   /** The branches that the browser stores, whether or not they are loaded. */
   stored: readonly Pick<Branch, 'id' | 'name'>[] = []
 
@@ -73,7 +71,6 @@ export class BranchTree {
           : timelineUntil(left.timeline, eventTimeOf(first)),
       earliest: left?.earliest ?? first.count,
       violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
-      diskChanges: left?.diskChanges.filter(({ event }) => event < first.count) ?? [],
       testSteps: left?.testSteps?.filter(({ event }) => event < first.count) ?? [],
       divergence: null,
       isCompared: false,
@@ -99,7 +96,6 @@ export class BranchTree {
       length,
       timeline: timelineUntil(branch.timeline, eventTimeOf(world)),
       violations: branch.violations.filter(({ event }) => event <= length),
-      diskChanges: branch.diskChanges.filter(({ event }) => event < length),
     }
     const shorter = createBranchLog(log.first, read, stood, log.checkpoints.before(length))
     shorter.jump(world)
@@ -130,9 +126,7 @@ export class BranchTree {
       if (sentence !== null) divergence ??= { event: step.event, sentence }
     }
     const length = target.log.last().count
-    const added = steps.flatMap((step) => diskChangeIn(step, target.branch.id) ?? [])
-    const diskChanges = [...target.branch.diskChanges, ...added]
-    target.branch = { ...target.branch, length, timeline, diskChanges, divergence, isCompared }
+    target.branch = { ...target.branch, length, timeline, divergence, isCompared }
   }
 
   jump(id: string, world: World): void {
@@ -259,12 +253,4 @@ interface StoredBranch {
   readonly log: BranchLog
   readonly read: ReadRecords
   readonly stood: readonly number[]
-}
-
-function diskChangeIn({ record, event, applied }: RecordedStep, branch: string): DiskChange | null {
-  if (record.type !== 'disk') return null
-  const { at: _, ...request } = record
-  const { header, servers } = applied.world
-  const incarnation = servers[record.server]?.incarnation
-  return { branch, event: event - 1, request, run: header.run, incarnation }
 }

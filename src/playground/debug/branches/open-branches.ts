@@ -91,6 +91,6 @@ async function add(
 /** A run of this page may come back by a link, so its id may be taken. */
 function freeId(tree: BranchTree, run: string): string {
   let id = run
-  for (let i = 2; tree.has(id) || tree.reservedIds.includes(id); i++) id = `${run}.${i}`
+  for (let i = 2; tree.has(id); i++) id = `${run}.${i}`
   return id
 }

@@ -30,7 +30,7 @@ it('passes over pauses and changes of speed with their hashes, in both direction
   const changes = steps.slice(0, -2).filter(({ record }) => record.type === 'speed')
   expect(changes.length).toBeGreaterThan(2)
   for (const { event } of changes) {
-    expect(await stoppingPlaceAfter(tree, 'main', event - 1, 'screen')).toBeGreaterThan(event + 1)
-    expect(await stoppingPlaceBefore(tree, 'main', event + 2, 'screen')).toBeLessThan(event)
+    expect(await stoppingPlaceAfter(tree, 'main', event - 1)).toBeGreaterThan(event + 1)
+    expect(await stoppingPlaceBefore(tree, 'main', event + 2)).toBeLessThan(event)
   }
 })

@@ -249,7 +249,7 @@ describe('a chain names', () => {
   })
 
   it('a leader’s crash as unproved, beside the loss that has let a timer run down before', async () => {
-    const { first, steps } = await playActs(mixedActs(5), 5, { ...paperOptions, sticky: false })
+    const { first, steps } = await playActs(mixedActs(5), 5, paperOptions)
     const { story, source, why } = told(first, steps)
     expect(await proofsOf(source, await why(eventOf(story, /wins term 3/u)))).toEqual([
       expect.stringMatching(/^crash S\d: No replay has proved this/u),
@@ -312,7 +312,7 @@ describe('across a stretch that the recording leaves out', () => {
   /** The leader S4 loses its majority, and gets a write much later. `fromCrash` are the events from the last crash on. */
   async function shortenedRun() {
     const acts = [put('1'), crash('S1'), crash('S2'), crash('S3'), idle, idle, idle, put('2')]
-    const { first, steps } = await playActs(acts, 1, { ...paperOptions, sticky: false })
+    const { first, steps } = await playActs(acts, 1, paperOptions)
     const shortened = [...replay(finish(withoutQuiet(recordingOf(first, steps))))]
     const fromCrash = shortened.slice(
       shortened.findLastIndex(({ record }) => record.type === 'crash'),
@@ -482,7 +482,7 @@ it('under random loss, no chain blames a later delay of one more millisecond', a
       put('1'),
       put('2'),
     ]
-    const { first, steps } = await playActs(acts, seed, { ...paperOptions, sticky: false })
+    const { first, steps } = await playActs(acts, seed, paperOptions)
     const changes = steps.filter(({ record }) => record.type === 'links').map(({ event }) => event)
     const { story, why } = told(first, steps)
     for (const { event, whyEvent = event } of story.filter(
@@ -504,7 +504,7 @@ async function blamedWithDecoys(acts: readonly Act[], seed: number) {
     return { type: 'skewClock', server: id, rate: 0.99 }
   }
   const all = acts.flatMap((act, i) => (i % 2 === 0 ? [act, decoy] : [act]))
-  const { first, steps } = await playActs(all, seed, { ...paperOptions, sticky: false })
+  const { first, steps } = await playActs(all, seed, paperOptions)
   const { story, why } = told(first, steps)
   const links = []
   for (const { event, whyEvent = event } of story) links.push(...(await why(whyEvent)))
@@ -536,11 +536,11 @@ describe('a majority that has crashed', () => {
 })
 
 describe('Replay without this event', () => {
-  async function titlesWithout(lines: string, title: RegExp, audience: 'screen' | 'script') {
+  async function titlesWithout(lines: string, title: RegExp) {
     const { cluster, branch } = await ran(lines)
     const links = await chainOf(cluster, branch, eventOf(storyOf(branch.timeline), title), null)
     const cause = links.find(({ proof }) => proof !== undefined) ?? expect.unreachable()
-    await cluster.replayWithout(cause.event, undefined, audience)
+    await cluster.replayWithout(cause.event)
     await cluster.move('next')
     expect((await cluster.verify()).divergence).toBeNull()
     const titles = storyOf(shownBranch(cluster.state()).timeline).map((step) => step.title)
@@ -552,14 +552,14 @@ describe('Replay without this event', () => {
     crash,
     `${five}; run 0.2s; freeze S1; run 0.8s`,
     `${five}; opt sticky=false; part S5|S1,S2,S3,S4; put A x=1 @S1; run 0.7s; heal; run 1s`,
-  ])('shows a person the run that has proved a cause: %s', async (lines) => {
-    expect((await titlesWithout(lines, /wins/u, 'screen')).wins).toEqual([
+  ])('shows the run that has proved a cause: %s', async (lines) => {
+    expect((await titlesWithout(lines, /wins/u)).wins).toEqual([
       expect.stringContaining('S1 wins term 1'),
     ])
   })
 
   it('reports the acts that it has done and skipped', async () => {
-    expect(await titlesWithout(crash, /wins/u, 'screen')).toMatchObject({
+    expect(await titlesWithout(crash, /wins/u)).toMatchObject({
       replayed: 1,
       skipped: [expect.stringMatching(/restart S1: S1 is running/iu)],
     })
@@ -570,7 +570,7 @@ describe('Replay without this event', () => {
     ['restart S1; timeout S1', 'S1 still leads'],
   ])('reports a timeout by hand as skipped: %s', async (acts, reason) => {
     const lines = `${five}; crash S1; ${acts}; settle`
-    expect(await titlesWithout(lines, /wins/u, 'screen')).toMatchObject({
+    expect(await titlesWithout(lines, /wins/u)).toMatchObject({
       replayed: 0,
       skipped: expect.arrayContaining([expect.stringContaining(reason)]),
     })
@@ -578,7 +578,7 @@ describe('Replay without this event', () => {
 
   it('lets another timer run out instead of one that was fired by hand', async () => {
     const lines = 'cluster S1 S2 S3; seed 1; timeout S1; run 0.8s'
-    expect((await titlesWithout(lines, /wins/u, 'screen')).wins).toEqual([
+    expect((await titlesWithout(lines, /wins/u)).wins).toEqual([
       expect.stringMatching(/^S[23] wins term 1/u),
     ])
   })
@@ -601,12 +601,9 @@ describe('Replay without this event', () => {
     expect(last?.applied.world.links.servers).toEqual({ ...rule, lossPercent: 0 })
   })
 
-  it.each([
-    ['dropNext', 'script'],
-    ['drop', 'screen'],
-  ] as const)(
-    'drops nothing without the %s of “Drop the next message”, for a %s',
-    async (left, audience) => {
+  it.each(['dropNext', 'drop'])(
+    'drops nothing without the %s of “Drop the next message”',
+    async (left) => {
       const { cluster } = await ran(three)
       const order = shownBranch(cluster.state()).length + 1
       await cluster.request({ type: 'dropNext', server: serverId('S3'), isOn: true })
@@ -626,15 +623,11 @@ describe('Replay without this event', () => {
           ({ record }) => record.type === 'discard',
         )
       const [drop = expect.unreachable()] = await drops()
-      await cluster.replayWithout(left === 'drop' ? drop.event : order, undefined, audience)
+      await cluster.replayWithout(left === 'drop' ? drop.event : order)
       expect(await drops()).toEqual([])
       expect((await cluster.verify()).divergence).toBeNull()
     },
   )
-
-  it('keeps the recorded timers for a script', async () => {
-    expect((await titlesWithout(crash, /wins/u, 'script')).wins).toHaveLength(2)
-  })
 })
 
 describe('one act is one cause, and one replay leaves out all of it', () => {
@@ -709,14 +702,11 @@ describe('one act is one cause, and one replay leaves out all of it', () => {
     expect(links.at(-1)?.sentence).toBe('The link S1–S2 is cut.')
   })
 
-  it.each([
-    ['screen', []],
-    ['script', ['S2>S1']],
-  ] as const)('from its first event too, for the audience %s', async (audience, cuts) => {
+  it('from its first event too', async () => {
     const { cluster, branch } = await ran(`${three}; cut S1 <-> S2; ${waiting}`)
     const cut = storyOf(branch.timeline).find(({ kind }) => kind === 'fault')
-    await cluster.replayWithout(cut?.from ?? NaN, undefined, audience)
+    await cluster.replayWithout(cut?.from ?? NaN)
     const { length, id } = shownBranch(cluster.state())
-    expect((await cluster.worldAt(length, id)).links.cuts).toEqual(cuts)
+    expect((await cluster.worldAt(length, id)).links.cuts).toEqual([])
   })
 })

@@ -121,7 +121,7 @@ describe('a reload', () => {
   it('reopens a side branch as the live one, beside the own run', async () => {
     const first = await openUsedPage()
     await first.cluster.goTo(8)
-    await first.cluster.fork('script')
+    await first.cluster.fork()
     await crash(first.cluster, s2)
     const { live } = first.cluster.state()
     const { cluster } = await reload(await reload(first))
@@ -168,7 +168,7 @@ describe('a reload', () => {
 
   it('treats a fork that is named “before reload” like any other', async () => {
     const first = await openUsedPage()
-    await first.cluster.fork('script')
+    await first.cluster.fork()
     await crash(first.cluster)
     const { live } = first.cluster.state()
     first.cluster.rename(live, 'before reload')
@@ -280,7 +280,7 @@ describe('the disks', () => {
 
   it('cost a side branch none of its events when they win', async () => {
     const first = await openUsedPage()
-    await first.cluster.fork('script')
+    await first.cluster.fork()
     first.hide()
     await expect.poll(first.storedNames).toEqual(['fork 1'])
     await crash(first.cluster)
@@ -341,9 +341,9 @@ describe('an act in the past', () => {
 describe('the stored branches', () => {
   it('leave out the own cluster, an opened run and what was only watched', async () => {
     const { cluster, hide, storedNames } = await openUsedPage()
-    await cluster.byLesson(() => cluster.fork('script'))
+    await cluster.byLesson(() => cluster.fork())
     await cluster.open((await recordRuleRun('rememberVote')).run)
-    await cluster.fork('script')
+    await cluster.fork()
     hide()
     await expect.poll(storedNames).toEqual(['fork 2'])
   })
@@ -351,7 +351,7 @@ describe('the stored branches', () => {
   it('lose an unnamed one first, and a notice says which', async () => {
     const { cluster, hide, notices, storedNames } = await openUsedPage()
     for (let i = 1; i <= maxBranches + 2; i++) {
-      await cluster.fork('script')
+      await cluster.fork()
       if (i === 1) cluster.rename(cluster.state().live, 'mine')
       hide()
       await expect.poll(storedNames, { interval: 2 }).toContain(branchOf(cluster).name)
@@ -384,7 +384,7 @@ describe('the stored branches', () => {
 
   it('keep their names from the forks of a later page', async () => {
     const first = await openUsedPage()
-    await first.cluster.fork('script')
+    await first.cluster.fork()
     await first.cluster.backToOwn()
     await expect.poll(first.storedNames).toEqual(['fork 1'])
     const { cluster } = await reload(first)
@@ -420,7 +420,7 @@ it('a new cluster takes no stored name, and changes none', async () => {
 
 it('takes over the names that the release 0fcfc8c7 had in local storage and in the last runs', async () => {
   const first = await openUsedPage()
-  await first.cluster.fork('script')
+  await first.cluster.fork()
   await first.leave()
   const [own, side] = JSON.parse(sessionStorage.getItem('raft-reload/main') ?? '')
   const named = [

@@ -52,8 +52,8 @@ export interface Violation {
 export interface MistakeMark {
   readonly event: number
   readonly symptomAt: number
-  /** What the server did, in a few words. A script may leave it out. */
-  readonly title?: string
+  /** What the server did, in a few words. */
+  readonly title: string
   /** What was decided, and what makes that a mistake, as a sentence each. */
   readonly decision: string
   readonly reason: string

@@ -86,7 +86,6 @@ function runElection(timing: Timing, seed: number): Election & { readonly steps:
 function bootFollowers({ timeoutMin, timeoutMax }: Timing, dice: Dice): RaftNode[] {
   const options = {
     ...paperOptions,
-    sticky: false,
     electionTimeoutMin: fromMs(timeoutMin),
     electionTimeoutMax: fromMs(timeoutMax),
   }

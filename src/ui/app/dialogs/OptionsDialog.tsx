@@ -54,9 +54,7 @@ function OptionList() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const options = useFrameStore(clusterStore, ({ world }) => world?.options ?? defaultRaftOptions)
-  // The user sees stickiness here, so it counts as chosen with any other option.
-  const set = (changed: Partial<RaftOptions>) =>
-    send({ type: 'setOptions', options: { sticky: options.sticky, ...changed } })
+  const set = (changed: Partial<RaftOptions>) => send({ type: 'setOptions', options: changed })
   return (
     <>
       <p className={styles.text}>
@@ -73,7 +71,7 @@ function OptionList() {
           </Section>
         ))}
       </div>
-      <button type="button" className="btn" onClick={() => set({ ...paperOptions, sticky: false })}>
+      <button type="button" className="btn" onClick={() => set(paperOptions)}>
         Reset to defaults
       </button>
     </>

@@ -132,9 +132,7 @@ describe('Options', () => {
       { maxEntries: 5 },
       paperOptions,
     ]
-    expect(requests).toEqual(
-      changes.map((options) => ({ type: 'setOptions', options: { ...options, sticky: false } })),
-    )
+    expect(requests).toEqual(changes.map((options) => ({ type: 'setOptions', options })))
   })
 
   it('says why a value is refused, and leads to the rules by an arrow key', async () => {

@@ -7,7 +7,7 @@ import { savedInEntry } from '../../../playground/store/address'
 import { worldHash } from '../../../core/world/hash'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
-import { openScriptView } from '../../../playground/store/script-view'
+import { followShownRun } from '../../../playground/api/shown-run'
 import { branchOf } from '../../../playground/testing/saved-tab'
 import { withWhatIf } from '../../../route'
 import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
@@ -336,14 +336,10 @@ it('drops nothing of a “what if” that has grown since its history entry was 
 it('keeps the order of a script’s calls that leave a “what if”', async () => {
   const app = await visit('#/demo/write')
   await takeOver(app, 20)
-  const { cluster } = openScriptView(app.places)
-  const count = cluster.state().branches.length
-  await Promise.all([
-    cluster.backToOwn(),
-    cluster.backToOwn(),
-    cluster.request({ type: 'crash', server: s2, fault: null }),
-  ])
+  const { raft } = followShownRun(app.places)
+  const { cluster } = app.places.sandbox
+  await Promise.all([raft.backToOwn(), raft.backToOwn(), raft.crash('S2')])
   const { own, branches } = cluster.state()
   const end = await cluster.worldAt(branchOf(cluster, own).length, own)
-  expect([end.servers[s2]?.status, branches.length]).toEqual(['down', count])
+  expect([end.servers[s2]?.status, branches.length]).toEqual(['down', 1])
 })

@@ -1,8 +1,7 @@
 import { fireEvent } from '@testing-library/dom'
 import { describe, expect, it } from 'vitest'
 
-import { openScriptView } from '../../../playground/store/script-view'
-import { createRaftApi } from '../../../playground/api/window-raft'
+import { followShownRun } from '../../../playground/api/shown-run'
 import staleLink from '../../../playground/testing/stale-read.link.txt?raw'
 import staleFile from '../../../playground/testing/stale-read.raftrun.json?raw'
 import { savedBy } from '../testing/browser-outputs'
@@ -13,8 +12,7 @@ import { openSlides } from '../testing/slides'
 
 async function open(address: string) {
   const app = await openSlides(address)
-  const { cluster, store, current } = openScriptView(app.places)
-  return Object.assign(app, { raft: createRaftApi(cluster, store, current) })
+  return Object.assign(app, { raft: followShownRun(app.places).raft })
 }
 
 type App = Awaited<ReturnType<typeof open>>

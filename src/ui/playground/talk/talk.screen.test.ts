@@ -76,28 +76,21 @@ describe('a demo', () => {
     expect(stepRow()).toBe('6 of 6 | What if… | Back | (Next)')
   })
 
-  it('is after its first substep for a script, until a person acts on the question', async () => {
-    const { run, frames } = await recordDemo(findDemo('write')!)
+  it('opens its run at the question, so that a script finds what the picture shows', async () => {
+    const { frames } = await recordDemo(findDemo('write')!)
     const app = await openAt('write', 0)
-    const event = () => app.cluster.state().moment?.event
-    expect(event()).toBe(run.moment)
-    expect(textsOf('[data-entry]').join()).not.toContain('x=2')
-    await app.press('What if…')
-    await becomes(event, frames[0]?.world.count)
-    await says(invitation)
+    expect(app.cluster.state().moment?.event).toBe(frames[0]?.world.count)
   })
 
   it('ends a motion at a script’s request, instead of leading back from its branch', async () => {
     const app = await openInMotion()
-    await app.cluster.request({ type: 'crash', server: serverId('S2'), fault: null }, 'script')
+    await app.cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
     await one('[data-sentence][aria-busy=false]')
     expect(app.cluster.state().shown).toBe(app.cluster.state().live)
   })
 
   it.each(demos)('$name turns from its question to the next frame, and back', async (demo) => {
-    const { run, frames } = await recordDemo(demo)
-    // Otherwise a first input would not move the run, and the still would stay.
-    expect(run.moment).not.toBe(frames[0]?.world.count)
+    const { frames } = await recordDemo(demo)
     const app = await openAt(demo.name, 1)
     await says(frames[1]!.sentence)
     expect(app.cluster.state().moment?.event).toBe(frames[1]?.world.count)

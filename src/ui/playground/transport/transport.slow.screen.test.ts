@@ -152,7 +152,7 @@ describe('the time bar', () => {
     await cluster.byLesson(() => cluster.load(newWorld({ ...plainHeader, run: 'introduction' })))
     await cluster.backToOwn()
     await cluster.goTo(12)
-    await cluster.fork('script')
+    await cluster.fork()
     await cluster.backToOwn()
     expect(cluster.state().branches.map(({ isWatched }) => isWatched === true)).toEqual([
       false,

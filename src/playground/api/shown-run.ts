@@ -1,0 +1,67 @@
+// A tab has the sandbox, and at most one page with a run of its own: a demo, a lesson or a link. `window.raft` is one
+// object for the life of the tab, and each of its calls goes to the run that is on the screen.
+import { weakMemoize } from '../../core/lib/memoize'
+import { follow, shownRunStore, type Run, type Runs } from '../store/shown-run-store'
+import { createUntil, isAnyServerUp } from './until'
+import { createRaftApi, type RaftApi } from './window-raft'
+
+export interface ShownRun {
+  readonly raft: RaftApi
+  /** Calls the function with the run. It waits only for a sandbox that is being reopened, so calls keep their order. */
+  readonly call: <T>(act: (run: Run) => Promise<T>) => Promise<T>
+}
+
+export function followShownRun(runs: Runs): ShownRun {
+  const store = shownRunStore(runs)
+  const apiOf = weakMemoize(({ cluster, clusterStore }: Run) =>
+    createRaftApi(cluster, clusterStore),
+  )
+  const shown = () => apiOf(store.getState())
+  const call: ShownRun['call'] = (act) =>
+    runs.reopening()?.then(() => act(store.getState())) ?? act(store.getState())
+
+  /** The functions of one part of the interface, each of which calls that of the shown run. */
+  function forwarded<Part extends object>(partOf: (api: RaftApi) => Part): Part {
+    const names = Object.keys(partOf(shown()))
+    const forward =
+      (name: string) =>
+      (...given: unknown[]) =>
+        call((run) => Reflect.get(partOf(apiOf(run)) as object, name)(...given))
+    return Object.fromEntries(names.map((name) => [name, forward(name)])) as Part
+  }
+
+  const until = createUntil(store.getState, (look) => {
+    const stopFollowing = follow(store, ({ clusterStore }) => clusterStore.subscribe(look))
+    const unsubscribe = store.subscribe(look)
+    return () => {
+      stopFollowing()
+      unsubscribe()
+    }
+  })
+  const raft: RaftApi = {
+    ...forwarded((api) => api),
+    version: shown().version,
+    ask: forwarded((api) => api.ask),
+    state: () => shown().state(),
+    where: () => shown().where(),
+    event: (kind) => shown().event(kind),
+    until: (...given) => call(() => until(...given)),
+    async ready() {
+      await raft.until(isAnyServerUp)
+    },
+    backToOwn() {
+      void runs.showSandbox()
+      return call(({ cluster }) => cluster.backToOwn())
+    },
+    debug: {
+      ...forwarded((api) => api.debug),
+      state: () => shown().debug.state(),
+      watch: (listener) => follow(store, ({ cluster }) => cluster.watch(listener)),
+      subscribe: (listener) => follow(store, ({ cluster }) => cluster.subscribe(listener)),
+      setBreakpoints: (breakpoints) => shown().debug.setBreakpoints(breakpoints),
+      stopRunning: () => shown().debug.stopRunning(),
+      rename: (branch, name) => shown().debug.rename(branch, name),
+    },
+  }
+  return { raft, call }
+}
