@@ -86,7 +86,7 @@ function applyExemptions(run: Knowledge): readonly Exemption[] {
     [
       run.otherFormLine !== null,
       ['applies-wrong-entry'],
-      `to commands that differ from their entry's, as at line ${run.otherFormLine}, since they may just be written in another form than the log uses`,
+      `to commands that differ from their entry's, as at line ${run.otherFormLine}, since they may just be written in another form than the log uses; if they are not, add "applies-as-logged" to "vouches" in the start line`,
     ],
   ]
 }

@@ -28,6 +28,22 @@ it.each<[string, unknown[], unknown[]]>([
     })
 })
 
+it('a wrong command is accused once a later entry of its form is applied as it is', () => {
+  const { finding } = applying(['x=1', 'x=2', 'x=3'], ['x=7', 'x=8', 'x=3'])
+  expect(finding).toMatchObject({
+    rule: 'applies-wrong-entry',
+    index: 1,
+    assumes: ['applies-as-logged'],
+    text: expect.stringMatching(/"x=7" at index 1, where the log has "x=1"/),
+  })
+})
+
+it('a pass names the vouch with which all commands are compared', () => {
+  expect(coverageLines(applying(['x=1'], ['x=7'])).join()).toContain(
+    'add "applies-as-logged" to "vouches"',
+  )
+})
+
 it('a finding about a command says that apply lines may be written differently', () => {
   const text = verdictLines(applying(['get', 'noop'], ['get', 'none'])).join('\n')
   expect(text).toMatch(/^Forbidden, unless apply lines count or write entries differently/)
@@ -46,6 +62,13 @@ it.each<[string, unknown[], unknown[]]>([
   ['encoded in the same form', ['61', '62'], ['97', '98']],
   ['encoded in one field', [{ op: 'put', value: 'onf' }], [{ op: 'put', value: 'bas' }]],
   ['changed by its encoding only at times', ['A', 'B', 'C'], ['a', 'B', 'c']],
+  ['encoded, unlike those of another form', ['x=61', 'noop'], ['x=97', 'noop']],
+  [
+    'a no-op under another name, in an object',
+    [{ op: 'noop' }, { op: 'get' }],
+    [{ op: 'none' }, { op: 'get' }],
+  ],
+  ['changed in its form only at times', ['X=1', 'Y=2'], ['x=1', 'Y=2']],
   ['a no-op under another name', ['noop', 'get'], ['empty', 'get']],
   ['wrapped in the log', [{ type: 'request', op: { type: 'write' } }], [{ type: 'write' }]],
   [

@@ -1,10 +1,10 @@
 import { wholeAndInOrder } from '../../../core/lib/assumptions'
 import { cite, entryName, label } from './citations'
-import type { Knowledge, KnownEntry, ServerFacts } from './knowledge'
+import type { Knowledge, KnownEntry, ServerFacts, SuspectApply } from './knowledge'
 import { vouchAdvice } from '../doubt'
 import type { TraceEvent } from '../trace'
 import type { Citation } from '../verdict'
-import { compareCommands, compareWithEntry, showsMore } from './commands'
+import { compareCommands, compareWithEntry, findEarlierDifference, showsMore } from './commands'
 
 type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
 
@@ -158,13 +158,14 @@ function checkEntry(run: Knowledge, event: ApplyEvent): void {
   if (committed === null) return
   const { entry, proof } = committed
   const difference = compareWithEntry(run, event, entry)
-  if (difference !== null) {
+  const earlier = difference === null ? findEarlierDifference(run, event, entry) : null
+  if (earlier !== null) accuseEarlier(run, event, earlier, proof)
+  else if (difference !== null) {
     const [applied, logged] = difference
-    const text = `The log has ${entryName(entry)} with the command ${logged}`
     run.report.accuse(
       'applies-wrong-entry',
       `${label(node)} applies ${applied} at index ${index}, where the log has ${logged}`,
-      [{ line: entry.commandLine ?? entry.line, text }, ...proof],
+      [citeCommand(entry, logged), ...proof],
       index,
       ['applies-as-logged'],
     )
@@ -176,6 +177,31 @@ function checkEntry(run: Knowledge, event: ApplyEvent): void {
       index,
       wholeAndInOrder,
     )
+}
+
+/** The finding is at the line that completes the evidence, because a proof cites only earlier lines. */
+function accuseEarlier(
+  run: Knowledge,
+  { node, index }: ApplyEvent,
+  { line, entry, difference: [applied, logged] }: SuspectApply,
+  proof: readonly Citation[],
+): void {
+  run.report.accuse(
+    'applies-wrong-entry',
+    `${label(node)} applies index ${index} as the log has it, but has applied ${applied} at index ${entry.index}, where the log has ${logged}`,
+    [
+      citeCommand(entry, logged),
+      cite(line, node, `applies ${applied} at index ${entry.index}`),
+      ...proof,
+    ],
+    entry.index,
+    ['applies-as-logged'],
+  )
+}
+
+function citeCommand(entry: KnownEntry, command: string | undefined): Citation {
+  const text = `The log has ${entryName(entry)} with the command ${command}`
+  return { line: entry.commandLine ?? entry.line, text }
 }
 
 /** Null if the messages so far don't show which entry is committed at an index. */

@@ -1,6 +1,6 @@
 import { parseJson } from '../../../core/lib/json'
 import { printable } from '../../../core/lib/printable'
-import type { Knowledge, KnownEntry, SeenCommand } from './knowledge'
+import type { Knowledge, KnownEntry, SeenCommand, SuspectApply } from './knowledge'
 import { type Command, isObject, type Position } from '../trace'
 
 const partsOf = ({ command, parts }: Command): readonly (string | null)[] => parts ?? [command]
@@ -63,6 +63,40 @@ export function compareWithEntry(
     return contrast(applied, logged)
   run.otherFormLine ??= line
   return null
+}
+
+/**
+ * Finds a wrong command whose evidence comes after it. It remembers a server's first applied command of each form that
+ * `compareWithEntry` could not accuse, and returns it once that server applies a later entry of the form unchanged.
+ *
+ * This evidence is weaker, because an encoding may change only some commands. So the applied command must have the form
+ * of its entry, and more than one word or number. A single one may be a no-op under another name, which often comes first.
+ */
+export function findEarlierDifference(
+  run: Knowledge,
+  { node, command: applied, line }: SeenCommand & { readonly node: string },
+  entry: KnownEntry,
+): SuspectApply | null {
+  const { command: logged } = entry
+  if (applied === null || logged === null) return null
+  const form = formOf(logged)
+  if (run.isFormKept.get(form) !== false) return null
+  const key = JSON.stringify([node, form])
+  const suspect = run.suspectApplies.get(key)
+  if (suspect !== undefined) {
+    if (applied !== logged || entry.index <= suspect.entry.index) return null
+    run.suspectApplies.delete(key)
+    return suspect
+  }
+  const isComparable = formOf(applied) === form && valueCount(form) > 1
+  if (isComparable && contradicts(parseJson(applied), parseJson(logged)))
+    run.suspectApplies.set(key, { line, entry, difference: contrast(applied, logged) })
+  return null
+}
+
+/** The number of words and numbers in a form, without its keys. */
+function valueCount(form: string): number {
+  return form.replaceAll(/"[^"]*":/gu, '').match(/0|[aA]+/gu)?.length ?? 0
 }
 
 /** A command's JSON with its keys and punctuation, and with one sign for each word or number: "x=12" becomes "a=0". */

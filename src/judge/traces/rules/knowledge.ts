@@ -172,6 +172,14 @@ export class ServerFacts {
   }
 }
 
+/** An `apply` line whose command differs from its entry's. */
+export interface SuspectApply {
+  readonly line: number
+  readonly entry: KnownEntry
+  /** The applied and the logged command, in words. */
+  readonly difference: readonly string[]
+}
+
 /** Where the rules report to. */
 export interface Reporter {
   /** `needs` is what this finding needs beyond what its rule always does. */
@@ -231,6 +239,8 @@ export class Knowledge {
   otherFormLine: number | null = null
   /** By the form of an entry's command: whether the first such entry was applied exactly as it is logged. */
   readonly isFormKept = new Map<string, boolean>()
+  /** By server and form: the first applied command that is wrong if that server applies a later entry of the form unchanged. */
+  readonly suspectApplies = new Map<string, SuspectApply>()
   /** An `apply` line is right only if an unread message has told its server of the commit. */
   appliesOnUnreadMessage = false
   /** An `apply` line is right only if its entry was committed before the run. */
