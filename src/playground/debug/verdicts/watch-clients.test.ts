@@ -22,7 +22,7 @@ function watch(
   cluster: Ports['cluster'],
   ports: Partial<Ports> = {},
 ): () => Promise<ClientVerdict> {
-  let verdict: ClientVerdict = { wrong: [], unknown: null, progress: 'behind' }
+  let verdict: ClientVerdict = { wrong: [], unknown: null, progress: 'behind', isCut: false }
   const check: Ports['check'] = async (operations) => findWrongAnswers(operations)
   watchClients({ cluster, check, onVerdict: (next) => (verdict = next), ...ports })
   return async () => {
@@ -47,7 +47,8 @@ async function submit(cluster: Debugger, request: object): Promise<void> {
 
 const lagging = 'cluster S1 S2 S3\ntimeout S1\nsettle\npart S1,S2|S3\nput A x=1 @S1\nsettle\n'
 const staleRead = 'get B x @S3 mode=local\n'
-const holds = { wrong: [], unknown: null, progress: 'current' }
+const holds = { wrong: [], unknown: null, progress: 'current', isCut: false }
+const holdsInParts = { ...holds, isCut: true }
 
 describe('the verdict on what clients saw', () => {
   it('names each stale answer of a scenario', async () => {
@@ -100,7 +101,7 @@ describe('the verdict on what clients saw', () => {
     await play(cluster, lagging)
     const increment = () => submit(cluster, { type: 'increment', key: 'n', by: 1 })
     for (let i = 0; i < 10; i++) await Promise.all([increment(), increment()])
-    expect(await verdict()).toEqual(holds)
+    expect(await verdict()).toEqual(holdsInParts)
     const read = { type: 'get', key: 'x', server: serverId('S3'), mode: 'local' }
     await submit(cluster, read)
     const { wrong } = await verdict()
@@ -109,7 +110,7 @@ describe('the verdict on what clients saw', () => {
 
     await cluster.goTo(Math.floor((wrong[0]?.event ?? NaN) / 2))
     await cluster.fork()
-    expect(await verdict()).toEqual(holds)
+    expect(await verdict()).toEqual(holdsInParts)
     await submit(cluster, read)
     expect((await verdict()).wrong).toHaveLength(1)
   })
@@ -120,7 +121,7 @@ describe('the verdict on what clients saw', () => {
     const loss = 'crash S2 erase\nrestart S2\npart S1|S2,S3\ncrash S1\ntimeout S3\nsettle'
     await play(cluster, `${lagging.replace('\n', '\nopt noop=true\n')}${loss}`)
     for (let i = 0; i < 110; i++) await submit(cluster, { type: 'increment', key: 'n', by: 1 })
-    expect(await verdict()).toEqual(holds)
+    expect(await verdict()).toEqual(holdsInParts)
     await submit(cluster, { type: 'get', key: 'x' })
     const sentence = 'read x as absent after A was told that x=1 is done.'
     expect((await verdict()).wrong).toMatchObject([{ sentence: expect.stringContaining(sentence) }])

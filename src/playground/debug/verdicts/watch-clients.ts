@@ -20,6 +20,8 @@ import { readWorld } from './recent-history'
 export interface ClientVerdict extends AnswerCheck {
   /** current: it covers all answers. recent: all but those of the last moment. behind: it says little yet. */
   readonly progress: 'current' | 'recent' | 'behind'
+  /** Whether the history was cut into several windows. A window can miss a wrong answer near its start. */
+  readonly isCut: boolean
 }
 
 interface WatchPorts {
@@ -86,14 +88,15 @@ function shownOf({ cluster, byBranch }: Watcher): { branch: Branch; all: History
 
 function publish(watcher: Watcher): void {
   const shown = shownOf(watcher)
-  if (shown === null) return watcher.onVerdict({ ...nothingWrong, progress: 'behind' })
+  if (shown === null)
+    return watcher.onVerdict({ ...nothingWrong, progress: 'behind', isCut: false })
   const { branch, all } = shown
   const isCurrent = all.cursor >= branch.length && !all.windows.some(({ isDirty }) => isDirty)
   if (isCurrent) watcher.caughtUp = versionOf(branch)
   else if (watcher.caughtUp !== versionOf(branch) || branch.length - all.cursor > readSlice)
     watcher.caughtUp = null
   const progress = isCurrent ? 'current' : watcher.caughtUp === null ? 'behind' : 'recent'
-  watcher.onVerdict({ ...resultOf(all), progress })
+  watcher.onVerdict({ ...resultOf(all), progress, isCut: all.windows.length > 1 })
 }
 
 async function readAll(watcher: Watcher): Promise<void> {

@@ -29,7 +29,12 @@ interface Check {
 }
 
 const checkOf = weakMemoize((cluster: Stores['cluster']): Check => {
-  const store = createStore<ClientVerdict>(() => ({ wrong: [], unknown: null, progress: 'behind' }))
+  const store = createStore<ClientVerdict>(() => ({
+    wrong: [],
+    unknown: null,
+    progress: 'behind',
+    isCut: false,
+  }))
   const start = loadOnce(async () => {
     const [{ watchClients }, { checkInWorker }] = await Promise.all([
       import('../../../playground/debug/verdicts/watch-clients'),

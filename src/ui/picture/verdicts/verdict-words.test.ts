@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
 import { brokenWords, replayWords, safetyWords } from './verdict-words'
 
-const fine: ClientVerdict = { wrong: [], unknown: null, progress: 'current' }
+const fine: ClientVerdict = { wrong: [], unknown: null, progress: 'current', isCut: false }
 const operation = { type: 'get', key: 'x' } as const
 const stale = {
   ...fine,
@@ -25,6 +25,13 @@ describe('the safety verdict', () => {
   ])('if %s', (_, words, state, event) => {
     expect(words).toMatchObject({ state, event })
   })
+})
+
+it('names the assumption of a check in parts, only if the history was cut', () => {
+  expect(safetyWords([], fine, false).detail).not.toMatch(/assumes|1,000/u)
+  expect(safetyWords([], { ...fine, isCut: true }, false).detail).toContain(
+    'This assumes that no wrong answer lies near the start of a part',
+  )
 })
 
 it('does not count a wrong answer as an invariant', () => {

@@ -16,7 +16,7 @@ export interface VerdictWords {
 /** One verdict on the servers' invariants and on what clients saw. */
 export function safetyWords(
   violations: Audit['violations'],
-  { wrong, unknown, progress }: ClientVerdict,
+  { wrong, unknown, progress, isCut }: ClientVerdict,
   isDiverged: boolean,
 ): VerdictWords {
   const [[violation], [answer]] = [violations, wrong]
@@ -39,9 +39,13 @@ export function safetyWords(
   }
   const detail =
     'So far the servers have kept every safety rule, and the answers to clients are linearizable. ' +
-    'This covers the run since its story began, and checks about 1,000 operations at a time.'
+    `This covers the run since its story began.${isCut ? ` ${cutAssumption}` : ''}`
   return { state: 'ok', text: 'Safe so far', detail, event: null }
 }
+
+const cutAssumption =
+  'The answers were checked in parts of about 1,000 operations. ' +
+  'This assumes that no wrong answer lies near the start of a part, where the check can miss it.'
 
 function notKnown(detail: string): VerdictWords {
   return { state: 'unknown', text: 'safety not known', detail, event: null }
