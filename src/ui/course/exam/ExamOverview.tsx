@@ -140,7 +140,10 @@ function ForTeachers({ seed, questions, given, onClear, onUndoClear }: ExamOverv
             {canUndo ? 'Undo' : 'Delete these answers'}
           </button>
         )}
-        <span role="status">{canUndo && 'Your answers are deleted.'}</span>
+        <span role="status">
+          {canUndo &&
+            'Your answers are deleted. You can undo this until you leave or reload this test.'}
+        </span>
       </div>
     </section>
   )

@@ -120,6 +120,7 @@ describe('the final test', () => {
     await app.press('Delete these answers')
     await sees('The final test')
     expect(openResponses(seed).read()).toEqual({})
+    await sees('Your answers are deleted. You can undo this until you leave or reload this test.')
     await app.press('Undo')
     await sees('12 of 12 right')
     expect(Object.keys(openResponses(seed).read())).toHaveLength(12)
