@@ -55,7 +55,7 @@ export const storageKeys = {
   workshopDrafts: work(shared('raft-workshop', schemas.workshopDraft, replace)),
   /** Under `mapping`: the mapping that was last used for a trace. */
   traceMapping: work(shared('raft-trace', v.string(), replace)),
-  /** Under `pasted`: the text in the box of Check, until it is checked. Under a trace's address: its mapping, until it is applied. */
+  /** Under `pasted`: the text in the box of Check, until it is stored as a checked file. Under a trace's address: its mapping, until it is applied. */
   checkDrafts: work(shared('raft-check', v.string(), replace)),
   /** Under a digest of the site, the cluster and the open link: the title and the note that were typed in Share. */
   linkWords: { ...shared('raft-share', schemas.linkWords, replace), area: 'session' as const },

@@ -7,8 +7,8 @@ import { workshopPage } from '../../route'
 import { drafts } from '../workshop/tasks'
 import { savedBy } from './testing/browser-outputs'
 import { drawn } from './testing/clock'
-import { sees, type OpenedApp } from './testing/open-app'
-import { one, seesTexts } from './testing/read-page'
+import { openApp, sees, type OpenedApp } from './testing/open-app'
+import { becomes, one, seesTexts } from './testing/read-page'
 import { openSlides, questionForm, says } from './testing/slides'
 
 const notice = '[aria-label="Not saved"] [role=alert]'
@@ -22,6 +22,24 @@ function fillStorage(): MockInstance {
   })
   onTestFinished(() => full.mockRestore())
   return full
+}
+
+/** Only the database of Check is full, so that the sandbox adds nothing to the notice. */
+function fillDatabase(): MockInstance {
+  const put = Reflect.get(IDBObjectStore.prototype, 'put')
+  const full = vi.spyOn(IDBObjectStore.prototype, 'put')
+  full.mockImplementation(function (this: IDBObjectStore, ...args) {
+    if (!this.transaction.db.name.includes('.traces')) return put.apply(this, args)
+    throw new DOMException('Full', 'QuotaExceededError')
+  })
+  onTestFinished(() => full.mockRestore())
+  return full
+}
+
+async function paste({ user }: OpenedApp, selector: string, text: string): Promise<void> {
+  const field = await one(selector)
+  await user.clear(field)
+  await user.paste(text)
 }
 
 async function answerInTest(): Promise<OpenedApp> {
@@ -66,4 +84,53 @@ it('stays dismissed until other work is not saved', async () => {
   await seesTexts(notice, [])
   saveCode('what-if', '// third')
   await seesTexts(notice, [`Not saved: your code for “what-if”, and 1 more. ${reason}`])
+})
+
+const unclosedHistory = '[{:process 0, :type :invoke, :f :read, :value nil}'
+
+async function checkText(text: string): Promise<OpenedApp> {
+  const app = await openApp('#/trace')
+  await paste(app, '#pasted', text)
+  await app.press('Check the text')
+  await becomes(() => location.hash === '#/trace', false)
+  return app
+}
+
+/** Closes the page, and reads the box of Check in a new one. */
+async function boxAfter(app: OpenedApp): Promise<string> {
+  app.close()
+  await openApp('#/trace')
+  return ((await one('#pasted')) as HTMLTextAreaElement).value
+}
+
+it('offers a checked text that the database refuses, and keeps its draft', async () => {
+  fillDatabase()
+  const app = await checkText(unclosedHistory)
+  await seesTexts(notice, [`Not saved: the text that you checked. ${reason}`])
+  const saved = await savedBy(() => app.press('Download'))
+  expect(await saved.text()).toBe(unclosedHistory)
+  expect(await boxAfter(app)).toBe(unclosedHistory)
+})
+
+it.each([
+  ['drops its draft', unclosedHistory, ''],
+  ['keeps a newer draft', 'newer', 'newer'],
+])('stores a checked text once there is room, and %s', async (_, typed, box) => {
+  const full = fillDatabase()
+  const app = await checkText(unclosedHistory)
+  await one(notice)
+  await one('main [role=alert]')
+  await paste(app, '#pasted', typed)
+  full.mockRestore()
+  await becomes(() => {
+    dispatchEvent(new Event('visibilitychange'))
+    return document.querySelector(notice)
+  }, null)
+  expect(await boxAfter(app)).toBe(box)
+  await sees('Opened before Pasted text')
+})
+
+it('keeps the draft of a pasted text that opens on another page', async () => {
+  const scenario = 'cluster S1 S2 S3\ntimeout S1\n'
+  expect(await boxAfter(await checkText(scenario))).toBe(scenario)
 })

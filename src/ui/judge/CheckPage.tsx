@@ -10,8 +10,6 @@ import {
 } from '../../judge/trace-run/read-trace'
 import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
-import { storageKeys } from '../../runtime/storage/keys'
-import { openStoredWork } from '../../runtime/storage/stored-work'
 import { formatRoute, type TracePage } from '../../route'
 import { PresentButton } from '../controls/header/Header'
 import { PageBar } from '../controls/header/PageBar'
@@ -24,6 +22,7 @@ import { HistoryScreen } from './HistoryScreen'
 import styles from './Trace.module.css'
 import { TraceScreen } from './TraceScreen'
 import {
+  drafts,
   isHistory,
   isRunOrScenario,
   loadFile,
@@ -39,21 +38,15 @@ interface CheckPageProps {
   readonly openElsewhere: (file: File, stores: Stores) => Promise<void>
 }
 
-const drafts = openStoredWork(storageKeys.checkDrafts, {
-  what: () => 'the text that you pasted',
-  file: (text) => new File([text], 'pasted.txt'),
-})
-
 /** The page of somebody else's Raft, from a trace or a history. */
 export function CheckPage({ route, openElsewhere }: CheckPageProps) {
   const stores = useStores()
   const { run } = useRequest('notice')
   const onOpen = (file: File) =>
     run(async () => {
+      // The draft of a run or a scenario stays, because the other page may store it later or fail to.
       if (await isRunOrScenario(file)) await openElsewhere(file, stores)
       else await openInCheck(file, stores.viewStore)
-      // The text is now stored as a file, which may be larger than a draft.
-      if ((await pastedText(file)) !== null) drafts.remove('pasted')
     })
   // The text outlives the box, so that it is still there after an error and after Back.
   const [text, setText] = useState(() => drafts.read('pasted') ?? '')

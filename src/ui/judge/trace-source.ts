@@ -1,8 +1,11 @@
 import * as v from 'valibot'
 
-import type { KeptBranch } from '../../runtime/adapters/branch-record'
+import type { BranchRecord, KeptBranch } from '../../runtime/adapters/branch-record'
 import { openIndexedDbBranches, type BranchStore } from '../../runtime/adapters/branches-indexeddb'
 import { readText, readTextStart, withoutFence } from '../../runtime/adapters/decode-text'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStoredWork } from '../../runtime/storage/stored-work'
+import { saveWork } from '../../runtime/storage/work-writer'
 import { kindOfInput, sniffLength, type InputKind } from '../../judge/input-kind'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
@@ -21,6 +24,14 @@ let latest: { readonly id: string; readonly file: File } | null = null
 
 const pastedName = 'Pasted text'
 
+const pastedAsFile = (text: string): File => new File([text], 'pasted.txt')
+
+/** Under `pasted`: the text in the box of Check. */
+export const drafts = openStoredWork(storageKeys.checkDrafts, {
+  what: () => 'the text that you pasted',
+  file: pastedAsFile,
+})
+
 export const pastedFile = (text: string): File => new File([text], pastedName)
 
 /** The text of a file that was made from the box of Check. Null for any other file. */
@@ -36,12 +47,35 @@ export async function openInCheck(file: File, view: ViewStore): Promise<void> {
   const text = await readText(file, pageLimits.megabytes).catch(() => null)
   // A copy stays readable when the next test run overwrites the file.
   latest = { id, file: text === null ? file : new File([text], name) }
-  if (text !== null)
-    await withStore(async (store) => {
-      const old = (await store.list()).slice(maxStored - 1).map((each) => each.id)
-      await store.put({ id, name, at, length: 0 }, text, old)
-    })
+  if (text !== null) {
+    const record = { id, name, at, length: 0 }
+    const pasted = await pastedText(file)
+    // An opened file is still on the user's disk, so the page need not report a failed write.
+    if (pasted === null) await storeFile(record, text).catch(() => {})
+    else await savePasted(record, text, pasted)
+  }
   navigate(view, tracePage(id))
+}
+
+/** `text` is what the check reads, and `pasted` what was in the box. The draft stays until the text is stored. */
+function savePasted(record: BranchRecord, text: string, pasted: string): Promise<boolean> {
+  return saveWork({
+    id: `trace/${record.id}`,
+    what: 'the text that you checked',
+    async write() {
+      await storeFile(record, text)
+      // The write may succeed only at a later try, when the box has another text.
+      if (drafts.read('pasted') === pasted) drafts.remove('pasted')
+    },
+    file: () => pastedAsFile(pasted),
+  })
+}
+
+function storeFile(record: BranchRecord, text: string): Promise<void> {
+  return withStore(async (store) => {
+    const old = (await store.list()).slice(maxStored - 1).map((each) => each.id)
+    await store.put(record, text, old)
+  })
 }
 
 /** The file that an address names: `#/trace/sample`, `#/trace/history`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
@@ -54,10 +88,11 @@ export async function loadFile({ id, file }: Pick<TracePage, 'id' | 'file'>): Pr
   const stored = await withStore(async (store) => ({
     name: (await store.list()).find((each) => each.id === id)?.name ?? '',
     text: await store.read(id),
-  }))
+  })).catch(() => null)
   if (stored?.text == null)
     throw new Error(
-      `This file is not stored here. A browser keeps only the last ${maxStored} that were opened in it. Open the file again.`,
+      `This file is not stored here. A browser keeps only the last ${maxStored} that were opened in it. ` +
+        `It keeps none over ${pageLimits.megabytes} MB, and none while its storage is full or blocked. Open the file or check the text again.`,
     )
   return new File([stored.text], stored.name)
 }
@@ -78,19 +113,14 @@ async function kindOf(file: File): Promise<InputKind> {
 }
 
 /** The newest first. */
-export async function storedTraces(): Promise<readonly KeptBranch[]> {
-  return (await withStore((store) => store.list())) ?? []
+export function storedTraces(): Promise<readonly KeptBranch[]> {
+  return withStore((store) => store.list()).catch(() => [])
 }
 
-/** Null if the browser provides no storage. The dot keeps the name apart from those of clusters. */
-async function withStore<T>(act: (store: BranchStore) => Promise<T>): Promise<T | null> {
-  const store = await openIndexedDbBranches('.traces').catch(() => null)
-  return (
-    store &&
-    act(store)
-      .catch(() => null)
-      .finally(store.close)
-  )
+/** Rejects if the browser provides no storage. The dot keeps the name apart from those of clusters. */
+async function withStore<T>(act: (store: BranchStore) => Promise<T>): Promise<T> {
+  const store = await openIndexedDbBranches('.traces')
+  return act(store).finally(store.close)
 }
 
 const viewSchema = v.object({

@@ -477,7 +477,7 @@ describe('an address', () => {
   it('of a trace that is no longer stored says so', async () => {
     await openApp('#/trace/gone')
     await seesTexts('main [role=alert]', [
-      'This file is not stored here. A browser keeps only the last 3 that were opened in it. Open the file again.',
+      'This file is not stored here. A browser keeps only the last 3 that were opened in it. It keeps none over 50 MB, and none while its storage is full or blocked. Open the file or check the text again.',
     ])
   })
 
