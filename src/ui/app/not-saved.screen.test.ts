@@ -2,8 +2,10 @@ import { expect, it, onTestFinished, vi, type MockInstance } from 'vitest'
 
 import { examQuestions } from '../../course/lesson/exam'
 import { answerWords } from '../../course/lesson/lesson'
+import { TraceBuilder } from '../../judge/traces/testing/trace-builder'
 import { navigate } from '../../playground/store/navigate'
 import { workshopPage } from '../../route'
+import { keepView } from '../../playground/store/view-memory'
 import { drafts } from '../workshop/tasks'
 import { savedBy } from './testing/browser-outputs'
 import { drawn } from './testing/clock'
@@ -84,6 +86,73 @@ it('stays dismissed until other work is not saved', async () => {
   await seesTexts(notice, [])
   saveCode('what-if', '// third')
   await seesTexts(notice, [`Not saved: your code for “what-if”, and 1 more. ${reason}`])
+})
+
+const mapping = '{"fields":{"term":"epoch"}}'
+
+async function typeMapping(): Promise<OpenedApp> {
+  const trace = new TraceBuilder()
+  trace.send('a', 'b', { type: 'RequestVote', epoch: 1, top: 0, topEpoch: 0 })
+  const app = await openApp('#/trace')
+  await app.user.upload(await one('[aria-label="File to check"]'), new File([trace.text()], 'a'))
+  await paste(app, 'textarea[aria-label=Mapping]', mapping)
+  return app
+}
+
+it.each([
+  {
+    work: 'the text in the box of Check',
+    what: 'the text that you pasted',
+    file: ['pasted.txt', 'mine'],
+    async make() {
+      const app = await openApp('#/trace')
+      await paste(app, '#pasted', 'mine')
+      return app
+    },
+  },
+  {
+    work: 'a typed mapping',
+    what: 'your mapping',
+    file: ['mapping.json', mapping],
+    make: typeMapping,
+  },
+  {
+    work: 'an applied mapping',
+    what: 'your mapping',
+    file: ['mapping.json', mapping],
+    async make() {
+      const app = await typeMapping()
+      await app.press('Apply')
+      return app
+    },
+  },
+  {
+    work: 'a note of the method',
+    what: 'your notes on “many-votes”',
+    file: ['many-votes-notes.txt', expect.stringMatching(/^[^:]+: one vote\n/u)],
+    async make() {
+      const app = await openSlides('#/learn/many-votes')
+      await paste(app, '[placeholder^=What]', 'one vote')
+      return app
+    },
+  },
+  {
+    work: 'progress in the course',
+    what: 'your progress in the course',
+    file: ['progress.json', '[\n  "commit"\n]'],
+    async make() {
+      const app = await openApp('#/learn')
+      keepView(app.viewStore, '')
+      app.viewStore.setState({ lessonsDone: ['commit'] })
+      return app
+    },
+  },
+])('offers $work as a file if the storage is full', async ({ what, file, make }) => {
+  fillStorage()
+  const app = await make()
+  await seesTexts(notice, [`Not saved: ${what}. ${reason}`])
+  const saved = await savedBy(() => app.press('Download', document.body))
+  expect([saved.name, await saved.text()]).toEqual(file)
 })
 
 const unclosedHistory = '[{:process 0, :type :invoke, :f :read, :value nil}'
