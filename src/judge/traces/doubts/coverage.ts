@@ -62,6 +62,8 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
 
 function applyExemptions(run: Knowledge): readonly Exemption[] {
   const { counts } = run
+  const suspectLines = [...run.suspectApplies.values()].map(({ line }) => line)
+  const uncomparedLine = Math.min(run.otherFormLine ?? Infinity, ...suspectLines)
   return [
     [
       counts.applies > 0 && counts.appliedCommands === 0,
@@ -84,9 +86,9 @@ function applyExemptions(run: Knowledge): readonly Exemption[] {
       'to apply lines that lack a command, or whose committed entry the messages do not show',
     ],
     [
-      run.otherFormLine !== null,
+      uncomparedLine < Infinity,
       ['applies-wrong-entry'],
-      `to commands that differ from their entry's, as at line ${run.otherFormLine}, since they may just be written in another form than the log uses; if they are not, add "applies-as-logged" to "vouches" in the start line`,
+      `to commands that differ from their entry's, as at line ${uncomparedLine}, since they may just be written in another form than the log uses; if they are not, add "applies-as-logged" to "vouches" in the start line`,
     ],
   ]
 }

@@ -38,6 +38,11 @@ it('a wrong command is accused once a later entry of its form is applied as it i
   })
 })
 
+it('a verdict does not list an accused command as not compared', () => {
+  const verdict = applying(['x=1', 'x=2'], ['x=7', 'x=2'])
+  expect(coverageLines(verdict).join()).not.toContain('another form')
+})
+
 it('a pass names the vouch with which all commands are compared', () => {
   expect(coverageLines(applying(['x=1'], ['x=7'])).join()).toContain(
     'add "applies-as-logged" to "vouches"',

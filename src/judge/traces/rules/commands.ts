@@ -89,8 +89,10 @@ export function findEarlierDifference(
     return suspect
   }
   const isComparable = formOf(applied) === form && valueCount(form) > 1
-  if (isComparable && contradicts(parseJson(applied), parseJson(logged)))
-    run.suspectApplies.set(key, { line, entry, difference: contrast(applied, logged) })
+  if (!isComparable || !contradicts(parseJson(applied), parseJson(logged))) return null
+  run.suspectApplies.set(key, { line, entry, difference: contrast(applied, logged) })
+  // The verdict lists this line as not compared only while it is a suspect.
+  if (run.otherFormLine === line) run.otherFormLine = null
   return null
 }
 
