@@ -21,7 +21,7 @@ export default defineConfig({
   timeout: 300_000,
   globalTimeout: 3_600_000,
   expect: { timeout: 60_000 },
-  reporter: [['list'], ['json', { outputFile: '../node_modules/.cache/tests/e2e.json' }]],
+  reporter: 'list',
   use: {
     baseURL: address,
     // One would answer for files that a test has removed.

@@ -2,9 +2,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 
-import { install } from './install.mjs'
-import { vitest } from './runners.mjs'
-import { runStages } from './stages.mjs'
+import { install, run } from './install.mjs'
 
 /**
  * `npm run conformance -- DIR [TRACES] [FILTER…]` runs the core, the checkers and the judge on other projects' test
@@ -49,5 +47,5 @@ if (args.length === 0 || missing !== undefined) {
   if (traces === undefined)
     console.log('No folder of traces was given, so their tests are left out.')
   else process.env['CONFORMANCE_TRACES'] = locate(traces)
-  process.exitCode = (await runStages([vitest(['conformance'], filters)])) ? 0 : 1
+  process.exitCode = await run('vitest/vitest.mjs', ['run', '--project=conformance', ...filters])
 }

@@ -5,23 +5,16 @@ import { join } from 'node:path'
 
 import { root, temporaryFolder } from './install.mjs'
 
-/**
- * Checks the recorder in examples/go, and gives two of its traces to the judge. Without Go it is skipped, except in CI.
- *
- * @returns {import('./stages.mjs').Count}
- */
-export function checkGoRecorder() {
-  if (spawnSync('go', ['version']).error !== undefined) {
-    console.log('Go is not installed, so examples/go is not checked. Debian calls it golang-go.')
-    const failed = process.env['CI'] ? 1 : 0
-    return { passed: 0, failed, skipped: 1 - failed }
-  }
-  const scratch = temporaryFolder()
-  runGoChecks(scratch)
-  judge(join(scratch, 'TestCommitAndRestart-1.jsonl'), 0)
-  const { rule, line } = judge(join(scratch, 'TestForgottenVote-1.jsonl'), 1)
+/** Checks the recorder in examples/go, and gives two of its traces to the judge. Without Go it is skipped, except in CI. */
+if (spawnSync('go', ['version']).error === undefined) {
+  const traces = temporaryFolder()
+  runGoChecks(traces)
+  judge(join(traces, 'TestCommitAndRestart-1.jsonl'), 0)
+  const { rule, line } = judge(join(traces, 'TestForgottenVote-1.jsonl'), 1)
   assert.deepEqual({ rule, line }, { rule: 'two-votes', line: 12 })
-  return { passed: 1, failed: 0, skipped: 0 }
+} else {
+  console.log('Go is not installed, so examples/go is not checked. Debian calls it golang-go.')
+  process.exitCode = process.env['CI'] ? 1 : 0
 }
 
 /** @param {string} scratch the folder for the tests' traces */

@@ -32,14 +32,13 @@ export function install() {
 /**
  * Runs the command of an installed package, and waits for its end.
  *
- * @param {string} name the package
- * @param {string} file its command, as a path inside the package
+ * @param {string} program its path from `node_modules`
  * @param {readonly string[]} args
  * @param {import('node:child_process').StdioOptions} stdio
  * @returns {Promise<number>} its exit code
  */
-export async function run(name, file, args, stdio = 'inherit') {
-  const path = join(root, 'node_modules', name, file)
+export async function run(program, args, stdio = 'inherit') {
+  const path = join(root, 'node_modules', program)
   const [code] = await once(spawn(process.execPath, [path, ...args], { cwd: root, stdio }), 'close')
   return code ?? 1
 }

@@ -58,7 +58,7 @@ async function bundle(name, entry) {
 async function declare() {
   const types = join(folder, 'types')
   const options = ['--declaration', '--emitDeclarationOnly', '--outDir', types]
-  if ((await run('typescript', 'bin/tsc', ['-p', 'kit/tsconfig.package.json', ...options])) !== 0)
+  if ((await run('typescript/bin/tsc', ['-p', 'kit/tsconfig.package.json', ...options])) !== 0)
     throw new Error('The types of the kit could not be written.')
   for (const file of readdirSync(types, { recursive: true, encoding: 'utf8' })) {
     if (!file.endsWith('.d.ts')) continue

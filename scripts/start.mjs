@@ -12,7 +12,7 @@ import { install, root, run } from './install.mjs'
 const [mode, ...args] = process.argv.slice(2)
 
 install()
-if (mode === 'dev') process.exitCode = await run('vite', 'bin/vite.js', args)
+if (mode === 'dev') process.exitCode = await run('vite/bin/vite.js', args)
 else {
   const { build } = await import('vite')
   // The server starts as soon as the app is written. The lessons' stills follow, and pages work without them.

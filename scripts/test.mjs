@@ -3,11 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
+import { runChecks } from './checks.mjs'
 import { ensureChromium } from './chromium.mjs'
-import { checkGoRecorder } from './go.mjs'
-import { fail, install, root } from './install.mjs'
-import { command, playwright, vitest } from './runners.mjs'
-import { runStages } from './stages.mjs'
+import { fail, install, root, run } from './install.mjs'
 
 /**
  * Runs the checks, the fastest first. The machine only needs Node.
@@ -15,7 +13,7 @@ import { runStages } from './stages.mjs'
  * `npm test` runs the quick part, `npm run check:long` the others, and `npm run check` all or the named ones. With
  * `--built`, the checks use the site that is in `dist`. `--shard=1/3` runs a third of the end-to-end tests.
  *
- * @import { Stage } from './stages.mjs'
+ * @import { Check } from './checks.mjs'
  */
 const { values: flags, positionals: names } = parseArgs({
   allowPositionals: true,
@@ -23,58 +21,52 @@ const { values: flags, positionals: names } = parseArgs({
 })
 
 const chromium = { name: 'find a browser', execute: ensureChromium }
-const build = command('build', 'vite', 'bin/vite.js', ['build', '--logLevel', 'warn'])
-const site = [chromium.name, build.name]
+const build = command('build', 'vite/bin/vite.js', ['build', '--logLevel', 'warn'])
+const site = [chromium, build]
 
 /**
- * Each part is a job of `.github/workflows/checks.yml`. In an inner list the longest stages come first, so that both
- * cores are busy to the end.
+ * Each part is a job of `.github/workflows/checks.yml`. Checks that keep only one core busy share an inner list, and
+ * run side by side. The longest come first, so that both cores are busy to the end.
  *
- * @type {Readonly<Record<string, readonly (Stage | readonly Stage[])[]>>}
+ * @type {Readonly<Record<string, readonly (readonly Check[])[]>>}
  */
 const parts = {
   quick: [
     [
       // By default four checkers repeat much of each other's work.
-      command('types', 'typescript', 'bin/tsc', ['-b', '--checkers', '1']),
+      command('types', 'typescript/bin/tsc', ['-b', '--checkers', '1']),
       build,
-      command('lint', 'oxlint', 'bin/oxlint', ['--deny-warnings']),
+      command('lint', 'oxlint/bin/oxlint', ['--deny-warnings']),
     ],
-    vitest(['unit', 'screen']),
-    chromium,
-    { ...playwright('journeys', ['--grep', '@journey', ...specsWithJourneys()]), needs: site },
+    [vitest(['unit', 'screen'])],
+    [chromium],
+    [playwright('journeys', ['--grep', '@journey', ...specsWithJourneys()])],
   ],
-  slow: [vitest(['slow', 'slow-screen', 'simulation'])],
-  browser: [chromium, { ...vitest(['browser']), needs: [chromium.name] }],
+  slow: [[vitest(['slow', 'slow-screen', 'simulation'])]],
+  browser: [[chromium], [vitest(['browser'], [chromium])]],
   e2e: [
-    chromium,
-    build,
-    {
-      ...playwright('end to end', ['--grep-invert', '@journey', `--shard=${flags.shard}`]),
-      needs: site,
-    },
+    [chromium],
+    [build],
+    [playwright('end to end', ['--grep-invert', '@journey', `--shard=${flags.shard}`])],
   ],
   package: [
-    chromium,
-    build,
+    [chromium],
+    [build],
     // It runs alone, because on a busy machine more files arrive before the user can act.
-    {
-      ...command('size', '..', 'scripts/run-typescript.mjs', ['scripts/bench/size.ts']),
-      needs: site,
-    },
+    [command('size', '../scripts/run-typescript.mjs', ['scripts/bench/size.ts'], site)],
     [
-      { ...command('example', '..', 'scripts/example.mjs', []), needs: site },
-      { ...command('tour', '..', 'scripts/tour.mjs', []), needs: site },
+      command('example', '../scripts/example.mjs', [], site),
+      command('tour', '../scripts/tour.mjs', [], site),
       vitest(['process']),
-      command('format', 'prettier', 'bin/prettier.cjs', [
+      command('format', 'prettier/bin/prettier.cjs', [
         '--check',
         '--cache',
         '--log-level=warn',
         '.',
       ]),
-      command('lint with types', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
-      command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
-      { name: 'Go recorder', execute: checkGoRecorder },
+      command('lint with types', 'oxlint/bin/oxlint', ['--type-aware', '--deny-warnings']),
+      command('unused code', 'knip/bin/knip.js', ['--no-progress']),
+      command('Go recorder', '../scripts/go.mjs', []),
     ],
   ],
 }
@@ -83,14 +75,43 @@ const all = Object.keys(parts)
 const chosen = (names.length > 0 ? names : all).flatMap((name) =>
   name === 'long' ? all.filter((part) => part !== 'quick') : [name],
 )
-const stages = chosen.flatMap(
+const groups = chosen.flatMap(
   (name) => parts[name] ?? fail(`There is no part ${name}. The parts are: ${all.join(', ')}.`, 2),
 )
 if (flags.built && !existsSync(join(root, 'dist', 'index.html')))
   fail('No site is in dist: run `npm run build` first, or leave out --built.', 2)
 
 install()
-process.exitCode = (await runStages(stages, flags.built ? [build.name] : [])) ? 0 : 1
+const isDue = (/** @type {Check} */ check) => !(flags.built && check === build)
+process.exitCode = await runChecks(groups.map((group) => group.filter(isDue)))
+
+/**
+ * @param {string} name
+ * @param {string} program its path from `node_modules`
+ * @param {readonly string[]} args
+ * @param {readonly Check[]} needs
+ * @returns {Check}
+ */
+function command(name, program, args, needs = []) {
+  return { name, needs, execute: (output) => run(program, args, ['ignore', output, output]) }
+}
+
+/**
+ * @param {readonly string[]} projects of those in `vitest.config.ts`
+ * @param {readonly Check[]} needs
+ */
+function vitest(projects, needs = []) {
+  const args = ['run', ...projects.map((project) => `--project=${project}`)]
+  return command(projects.join(' and '), 'vitest/vitest.mjs', args, needs)
+}
+
+/**
+ * @param {string} name
+ * @param {readonly string[]} args which of the end-to-end tests
+ */
+function playwright(name, args) {
+  return command(name, '@playwright/test/cli.js', ['test', '-c', 'e2e', ...args], site)
+}
 
 /** Playwright would take longer to load all the other files than to run the journeys. */
 function specsWithJourneys() {

@@ -22,42 +22,36 @@ it.each([
   expect(ended.status).toBeGreaterThan(0)
 })
 
-it('npm test continues after a failed stage, but skips what needs its result', () => {
-  const program = `
-    import { runStages } from './scripts/stages.mjs'
-    const stage = (name, failed, needs) =>
-      ({ name, needs, execute: () => ({ passed: 1 - failed, failed, skipped: 0 }) })
-    runStages([stage('build', 1), stage('site', 0, ['build']), stage('unit', 0)])`
-  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
-    encoding: 'utf8',
-  })
-  expect(stdout).toContain('— site: not run, since this failed: build')
-  expect(stdout).toContain('  unit: ')
-  expect(stdout.trim().split('\n').at(-1)).toBe('1 passed, 1 failed')
+it('a failed check stops only the checks that need it, and the last lines name both', () => {
+  const { stdout, status } = runChecks(`
+    const build = { name: 'build', execute: async () => 2 }
+    const browser = { name: 'browser', execute() { throw new Error('No browser') } }
+    const site = { name: 'site', needs: [build], execute: async () => 0 }
+    const unit = { name: 'unit', execute: async () => 0 }
+    const groups = [[build], [browser], [site], [unit]]`)
+  expect(stdout.trim().split('\n').slice(-5)).toEqual([
+    expect.stringMatching(/^Check passed: unit /),
+    expect.stringMatching(/^Check failed: build /),
+    expect.stringMatching(/^Check failed: browser /),
+    'Check failed: site (not run, because build failed)',
+    '1 passed, 3 failed',
+  ])
+  expect(status).toBe(1)
 })
 
-it('stages that run side by side are all counted, and each prints its own output', () => {
-  const script = `
+it('checks that run side by side keep their output apart, and each runs once', () => {
+  const { stdout, status } = runChecks(`
     import { writeSync } from 'node:fs'
-    import { runStages } from './scripts/stages.mjs'
-    const stage = (name, failed, needs) => ({ name, needs, async execute(output) {
+    const checks = ['a', 'b', 'c'].map((name) => ({ name, async execute(output) {
       writeSync(output, name + ' begins\\n')
       await new Promise(setImmediate)
       writeSync(output, name + ' ends\\n')
-      return { passed: 1 - failed, failed, skipped: 0 }
-    } })
-    const build = { name: 'build', execute: () => ({ passed: 0, failed: 1, skipped: 0 }) }
-    await runStages([build, [stage('a', 0), stage('b', 1), stage('c', 0), stage('d', 0, ['build'])]])`
-  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
-    encoding: 'utf8',
-  })
-  for (const name of ['a', 'b', 'c'])
-    expect(stdout).toContain(`— ${name}\n${name} begins\n${name} ends\n`)
-  expect(stdout).toContain('— d: not run, since this failed: build')
-  expect(stdout).toContain(
-    'Failed in build: Its output is above.\nFailed in b: Its output is above.\n',
-  )
-  expect(stdout.trim().split('\n').at(-1)).toBe('2 passed, 2 failed')
+      return 0
+    } }))
+    const groups = [checks, checks]`)
+  for (const name of ['a', 'b', 'c']) expect(stdout).toContain(`${name} begins\n${name} ends\n`)
+  expect(stdout.match(/begins/g)).toHaveLength(3)
+  expect(status).toBe(0)
 })
 
 it('the lock file lists the binaries of all platforms, so that npm ci works on each', () => {
@@ -75,3 +69,14 @@ it('the lock file lists the binaries of all platforms, so that npm ci works on e
   expect(wanted.length).toBeGreaterThan(50)
   expect(wanted.filter((each) => !isListed(each))).toEqual([])
 })
+
+/** Runs the checks in `groups`, which the given code defines. */
+function runChecks(code: string) {
+  const program = `
+    import { runChecks } from './scripts/checks.mjs'
+    ${code}
+    process.exitCode = await runChecks(groups)`
+  return spawnSync(process.execPath, ['--input-type=module', '--eval', program], {
+    encoding: 'utf8',
+  })
+}

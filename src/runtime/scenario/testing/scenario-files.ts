@@ -15,7 +15,7 @@ export const lessons = [...filesIn('lessons'), ...filesIn('challenges'), ...file
 /** The puzzles under Learn, each with a solution. */
 export const puzzles = [...filesIn('puzzles'), ...filesIn('break-it')]
 
-/** All scenarios by their kind. Only tests run the stories. `npm test` counts them by these names. */
+/** All scenarios by their kind. Only tests run the stories. */
 export const kinds = ['lessons', 'challenges', 'failures', 'puzzles', 'stories'].map((kind) => ({
   kind,
   files: kind === 'puzzles' ? puzzles : filesIn(kind),
