@@ -20,8 +20,6 @@ declare global {
   }
 }
 
-export type { RaftState }
-
 /** How long to wait for a state. Only there to catch a hang, since the machine may be busy. */
 const patienceMs = 60_000
 

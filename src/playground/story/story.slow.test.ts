@@ -31,7 +31,7 @@ const client = clientId('C1.story')
 
 /** Three simulated servers whose events are folded into a timeline. */
 function simulate(change: Partial<RaftOptions> = {}, keepsSteps = false) {
-  const options = { ...paperOptions, ...change }
+  const options = { ...paperOptions, sticky: true, ...change }
   const cluster = { seed: 1, servers: [s1, s2, s3], options, rules: allRules, links: defaultLinks }
   let timeline = newTimeline(newWorld(headerOf(cluster)))
   let done = 0

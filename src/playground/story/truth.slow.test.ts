@@ -188,7 +188,10 @@ it('tells of an entry that a thawed leader appends and replaces in one step', as
 it.each([2, 4, 6, 8])(
   'the story of run %i with lost elections says nothing false',
   async (seed) => {
-    const { first, steps } = await playActs(mixedActs(seed), seed, paperOptions)
+    const { first, steps } = await playActs(mixedActs(seed), seed, {
+      ...paperOptions,
+      sticky: true,
+    })
     const { sentences, falseOnes } = checkStory(first, steps)
     expect(sentences).toContainEqual(expect.stringMatching(/^S\d gets only/u))
     expect(falseOnes).toEqual([])

@@ -16,7 +16,7 @@ type Act = (world: World) => Request
 export async function runOf(
   acts: readonly Act[],
   seed = 1,
-  options = paperOptions,
+  options: RaftOptions = { ...paperOptions, sticky: true },
 ): Promise<ToldRun> {
   const { first, steps } = await playActs(acts, seed, options)
   return toldRun(recordingOf(first, steps))

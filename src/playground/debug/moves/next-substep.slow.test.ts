@@ -24,7 +24,7 @@ const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 
 /** A paused cluster with a leader, in which a user acts and presses Next in detail. */
 async function pausedSandbox(seed: number) {
-  const options = seed % 3 === 0 ? paperOptions : defaultRaftOptions
+  const options = seed % 3 === 0 ? { ...paperOptions, sticky: true } : defaultRaftOptions
   const debug = openDebugger(openSimulatedCluster({ ...plainHeader, servers, seed, options }))
   const shown = () => debug.state().moment?.event ?? shownBranch(debug.state()).length
   const substepsSince = (start: number) =>

@@ -289,13 +289,13 @@ describe('a run in a frame', () => {
     await frame.reports({ step: 4, text: 'C1 arrives.' })
   })
 
-  it('stops at a disk write for the page around it, and passes over it for a key', async () => {
+  it('passes over a plain disk write, for the page around it as for a key', async () => {
     const frame = await openFrame(`?embed${new URL(partition.trim(), location.origin).hash}`)
     await frame.reports({ raft: 'state' })
     frame.send({ raft: 'goTo', step: 45 })
     await frame.reports({ step: 45 })
     frame.send({ raft: 'next' })
-    await frame.reports({ step: 46, text: expect.stringContaining('on its disk') })
+    await frame.reports({ step: 48 })
     frame.send({ raft: 'previous' })
     await frame.reports({ step: 45 })
     await frame.user.keyboard('{Shift>}{ArrowRight}{/Shift}')

@@ -122,18 +122,24 @@ describe('a saved file', () => {
   })
 })
 
-it.each([
-  ['Sandbox', 'its link', () => location.replace(new URL(staleLink.trim(), location.href).hash)],
-  ['Back to my run', 'a script', (app: App) => app.raft.open(staleLink)],
-])('%s leads from a changed run that %s has opened to the user’s cluster', async (way, _, show) => {
+it('Sandbox leads from a changed run that its link has opened to the user’s cluster', async () => {
   const app = await openOwnRun()
   const values = () => textsOf('[data-values]')[0]
   await becomes(values, 'own=1')
-  await show(app)
+  location.replace(new URL(staleLink.trim(), location.href).hash)
   await inReview()
   await app.raft.crash('S3')
   await waitFor(() => expect(values()).toMatch(/^x=/u))
-  await app.press(way)
+  await app.press('Sandbox')
+  await becomes(values, 'own=1')
+})
+
+it('Back to my run leads from a script’s scenario to the user’s cluster', async () => {
+  const app = await openOwnRun()
+  const values = () => textsOf('[data-values]')[0]
+  await app.raft.scenario('cluster S1\ntimeout S1\nput A x=1 @S1\nsettle')
+  await becomes(values, 'x=1')
+  await app.press('Back to my run')
   await becomes(values, 'own=1')
 })
 

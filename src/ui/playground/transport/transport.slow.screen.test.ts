@@ -153,7 +153,7 @@ describe('the time bar', () => {
     await cluster.backToOwn()
     await cluster.goTo(12)
     await cluster.fork()
-    await cluster.backToOwn()
+    await cluster.goTo(12, cluster.state().branches[0]?.id)
     expect(cluster.state().branches.map(({ isWatched }) => isWatched === true)).toEqual([
       false,
       true,
