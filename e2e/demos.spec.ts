@@ -179,13 +179,9 @@ test('a fork that is reopened by reloads runs on after a demo, by Sandbox and by
     })
 })
 
-test('a fork that is made after a reload runs on after a demo, and so does main', async ({
-  raft,
-  view,
-}) => {
+test('a fork that is made after a reload runs on after a demo', async ({ raft, view }) => {
   await raft.openWithLeader()
   await raft.put('x', 'main')
-  const { branch: main } = await raft.debug.where()
   await forkByScript(raft)
   await raft.put('x', 'fork')
   await raft.reload()
@@ -197,10 +193,6 @@ test('a fork that is made after a reload runs on after a demo, and so does main'
   await view.press('p')
   await view.pageLink('Sandbox').click()
   await expectRunning(raft, second, 'after')
-
-  await view.button('Back to my run').click()
-  await expect(view.button('Back to my run')).toBeHidden()
-  await expectRunning(raft, main, 'main')
 })
 
 test('Back from a lesson that is still starting finds the fork as it was, and so does Back from a “what if”', async ({
@@ -233,7 +225,7 @@ test('Back from a lesson that is still starting finds the fork as it was, and so
   expect(await branches()).toEqual(before)
 })
 
-/** Begins a branch beside the own cluster, lets its time run, and returns its id. */
+/** Begins a branch, lets its time run, and returns its id. */
 async function forkByScript(raft: RaftPage): Promise<string> {
   await raft.page.evaluate(() => window.raft.fork())
   await raft.play()

@@ -133,23 +133,18 @@ test('a person’s fork comes back after the end of the browser, and the old fut
   await again.until((state) => state.servers[0]?.values['x'] === 'of the old future')
 })
 
-test('a script’s own cluster comes back after the end of the browser, and not the fork that ran', async ({
+test('the own cluster comes back after the end of the browser, and not the scenario that ran', async ({
   raft,
-  debug,
   restartBrowser,
 }) => {
   const [down = ''] = await raft.othersThan((await raft.openWithLeader()).id)
-  await raft.put('x', 'before the fork')
+  await raft.put('x', 'before the crash')
   await raft.untilConverged()
-  const past = (await debug.where()).event
   await raft.crash(down)
   const { log } = await raft.server(down)
   await raft.put('x', 'of my cluster')
-  await debug.goTo(past)
-  await raft.page.evaluate(() => window.raft.fork())
-  await raft.play()
-  await raft.untilLeader()
-  expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
+  const scenario = 'cluster S1 S2 S3 S4 S5\ntimeout S1\nsettle\nput A y=1 @S1\nsettle'
+  await raft.page.evaluate((text) => window.raft.scenario(text), scenario)
 
   const again = await restartBrowser()
   await again.visit('./?speed=0&greeting=off')

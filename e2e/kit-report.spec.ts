@@ -90,8 +90,9 @@ test('a broken rule in another cluster comes first', async ({ cluster, another, 
     expect(lines[0]).toContain("cluster.deliver('RequestVote'")
   })
   await cluster.open('cluster S1\ntimeout S1')
-  await cluster.load({ commands: 3 })
-  await cluster.page.evaluate(() => window.raft.backToOwn())
+  await cluster.play()
+  await (await cluster.load({ commands: 3 })).finish()
+  await cluster.delete('key-0')
   await voteTwice(await another({ servers: 3, seed: 1 }))
 })
 
@@ -144,7 +145,7 @@ test('a misused matcher has its line', async ({ cluster, expectReport }) => {
 
 test('a failed final check has the line of the test', async ({ cluster, expectReport }) => {
   expectReport(({ messages, lines }) => {
-    expect(messages[0]).toContain('A load cannot be checked')
+    expect(messages[0]).toContain('Lost commands: 0.')
     expect(lines[0]).toContain("test('a failed final check")
   })
   await cluster.open('cluster S1\ntimeout S1')

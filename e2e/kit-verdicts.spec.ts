@@ -232,11 +232,17 @@ test.describe('with one server', () => {
     await expect(cluster).toBeLinearizable()
   })
 
-  test('a load passes although the test ends on a demo', async ({ cluster }) => {
+  test('a load passes although the test has opened demos', async ({ cluster }) => {
     const { page } = cluster
     await (await cluster.load({ commands: 3 })).finish()
-    await page.goto(`${page.url().replace(/#.*/u, '')}#/demo/write`)
-    await cluster.until(({ mode }) => mode === 'review')
+    for (const [demo, size] of [
+      ['write', 5],
+      ['split-vote', 4],
+    ] as const) {
+      await page.goto(`${page.url().replace(/#.*/u, '')}#/demo/${demo}`)
+      await cluster.until(({ mode, servers }, n) => mode === 'review' && servers.length === n, size)
+    }
+    await page.evaluate(() => window.raft.backToOwn())
     await expect(cluster).toBeLinearizable()
   })
 

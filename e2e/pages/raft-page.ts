@@ -286,7 +286,16 @@ export class RaftPage {
     )
     if (audit === null) return
     expect(audit).toMatchObject({ divergence: null, violations: [] })
-    expect(audit.hashesCompared).toBeGreaterThan(0)
+    const { isRecording, divergences } = await this.page.evaluate(() => {
+      const { branches, live } = window.raft.debug.state()
+      return {
+        isRecording: branches.some(({ id, origin }) => id === live && origin === 'blank'),
+        divergences: branches.flatMap(({ divergence }) => divergence ?? []),
+      }
+    })
+    // A demo or a link that is only watched has no servers to compare with.
+    if (isRecording) expect(divergences).toEqual([])
+    else expect(audit.hashesCompared).toBeGreaterThan(0)
   }
 
   async ready(): Promise<void> {

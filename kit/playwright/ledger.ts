@@ -124,13 +124,16 @@ export class Ledger {
       own,
       name,
       previous: this.sessions.findLast((each) => isRestored && each.name === name) ?? null,
-      branches: new Map([[first, newBranch(0)]]),
+      branches: new Map(name === null ? [] : [[first, newBranch(0)]]),
     }
     if (session !== this.sessions.at(-1)) {
       this.endSession()
+      this.sealed = null
       this.sessions = [...this.sessions.filter((each) => each !== session), session]
     }
     session.own = own
+    // The first branch of a demo, a lesson or a link has no servers.
+    if (name === null && live === first) return session
     const branch = session.branches.get(live) ?? newBranch(base)
     session.branches.set(live, branch)
     addFindings(branch, audit)

@@ -7,9 +7,9 @@ export type Run = Pick<Stores, 'cluster' | 'clusterStore'>
 
 /** The runs of a tab. */
 export interface Runs {
-  readonly sandbox: Run
-  page(): Run | null
-  /** Calls the listener when a page is opened or closed, and when the sandbox has been reopened. */
+  /** The run that is on the screen. On a page without one, that is the sandbox. */
+  onScreen(): Run
+  /** Calls the listener when that may have changed, and when the sandbox has been reopened. */
   subscribe(listener: () => void): () => void
   /** Closes the page at once, and resolves when the sandbox has been reopened. */
   showSandbox(): Promise<void>
@@ -17,29 +17,13 @@ export interface Runs {
   reopening(): Promise<void> | null
 }
 
-/** The page's run once the page has opened one, and otherwise the sandbox. */
 export function shownRunStore(runs: Runs): StoreApi<Run> {
-  const store = createStore<Run>(() => runs.sandbox)
-  let stopWatching: (() => void) | undefined
-  function update(): void {
+  const store = createStore<Run>(() => runs.onScreen())
+  runs.subscribe(() => {
     // The servers that start from their disks meanwhile are about to be replaced.
-    if (runs.reopening() !== null) return
-    const page = runs.page()
-    store.setState(page !== null && hasRun(page) ? page : runs.sandbox, true)
-  }
-  function onPage(): void {
-    stopWatching?.()
-    stopWatching = runs.page()?.cluster.watch(update)
-    update()
-  }
-  runs.subscribe(onPage)
-  onPage()
+    if (runs.reopening() === null) store.setState(runs.onScreen(), true)
+  })
   return store
-}
-
-function hasRun({ cluster }: Run): boolean {
-  const { branches, shown } = cluster.state()
-  return branches.some(({ id, origin }) => id === shown && origin !== 'blank')
 }
 
 /** Subscribes to the shown run, and to each one that takes its place. Returns a function that unsubscribes. */

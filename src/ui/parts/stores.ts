@@ -37,6 +37,8 @@ export interface Place {
   readonly untilSaving: () => Promise<void>
   /** Leaves the page, and resolves once the sandbox can be used. */
   readonly showSandbox: () => Promise<void>
+  /** Notes that this page could not open its run, so that scripts get the sandbox. */
+  readonly noteFailure: () => void
 }
 
 /** Whether the sandbox has yet to be reopened as the last page left it. */

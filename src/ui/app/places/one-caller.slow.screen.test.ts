@@ -6,7 +6,7 @@ import { sampleHeader } from '../../../core/world/testing/sample-world'
 import { followShownRun } from '../../../playground/api/shown-run'
 import type { RaftApi } from '../../../playground/api/window-raft'
 import { drawn } from '../testing/clock'
-import type { OpenedApp } from '../testing/open-app'
+import { sees, type OpenedApp } from '../testing/open-app'
 import { one } from '../testing/read-page'
 import { openSlides } from '../testing/slides'
 
@@ -64,4 +64,23 @@ it.each([
   const byMouse = await seenAfterEach(address, takeOver, true)
   expect(await seenAfterEach(address, takeOver, false)).toEqual(byMouse)
   expect(new Set(byMouse.map(({ state }) => JSON.stringify(state))).size).toBeGreaterThan(8)
+})
+
+it('a script stays with a demo, which has no present until it forks', async () => {
+  const app = await openSlides('#/demo/split-vote', { header })
+  const { raft } = followShownRun(app.places)
+  await raft.ready()
+  await expect(raft.backToPresent()).rejects.toThrow('This is a recording')
+  await expect(raft.play()).rejects.toThrow('This is a recording')
+  expect(raft.state().servers).toHaveLength(4)
+})
+
+it.each([
+  ['#/demo/none', 'could not be opened'],
+  ['#/learn/none', 'There is no lesson'],
+])('a script gets the sandbox at %s, which has no run', async (address, problem) => {
+  const app = await openSlides(address, { header })
+  const { raft } = followShownRun(app.places)
+  await sees(problem)
+  expect(raft.where().branch).toBe(app.places.sandbox.cluster.state().own)
 })

@@ -46,9 +46,10 @@ export function useLink({ kind, link }: Link): LinkState {
   useEffect(() => {
     const onProgress = (done: number) =>
       setState((before) => ({ done: Math.max(done, before.done ?? 0), problem: null }))
-    openLink({ page: 'link', kind, link }, stores, onProgress).catch((error: unknown) =>
-      setState({ done: null, problem: problemText(error) }),
-    )
+    openLink({ page: 'link', kind, link }, stores, onProgress).catch((error: unknown) => {
+      stores.place?.noteFailure()
+      setState({ done: null, problem: problemText(error) })
+    })
   }, [kind, link, stores])
   return state
 }

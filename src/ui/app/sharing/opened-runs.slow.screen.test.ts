@@ -15,8 +15,6 @@ async function open(address: string) {
   return Object.assign(app, { raft: followShownRun(app.places).raft })
 }
 
-type App = Awaited<ReturnType<typeof open>>
-
 /** The sandbox, in which S1 leads and own=1 is committed. */
 async function openOwnRun() {
   const app = await open('#/sandbox')

@@ -41,8 +41,13 @@ interface LessonPageProps {
 /** A lesson or a puzzle on the page's servers. */
 export function LessonPage({ name, textOf = textAtHand }: LessonPageProps) {
   const lesson = useLesson(name, textOf)
-  if (lesson !== null)
-    return <PlayedLesson key={name} name={name} lesson={lesson} textOf={textOf} />
+  if (lesson === null) return <MissingLesson name={name} />
+  return <PlayedLesson key={name} name={name} lesson={lesson} textOf={textOf} />
+}
+
+function MissingLesson({ name }: { readonly name: string }) {
+  const { place } = useStores()
+  useEffect(() => place?.noteFailure(), [place])
   const text = <p>There is no lesson “{name}”.</p>
   return (
     <SlidePage title="Lesson not found" view="none" text={text}>
