@@ -149,8 +149,9 @@ test('a failed final check has the line of the test', async ({ cluster, expectRe
     expect(lines[0]).toContain("test('a failed final check")
   })
   await cluster.open('cluster S1\ntimeout S1')
-  await cluster.load({ commands: 3 })
-  await cluster.page.evaluate(() => window.raft.backToOwn())
+  await cluster.play()
+  await (await cluster.load({ commands: 3 })).finish()
+  await cluster.delete('key-0')
 })
 
 test.describe('while time runs', () => {
