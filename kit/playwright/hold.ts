@@ -8,12 +8,18 @@ export interface Hold extends Fault {
   release(): Promise<void>
 }
 
+/** Not `PromiseWithResolvers`, because a project whose `lib` is ES2023 could not read the package's types. */
+interface Signal {
+  readonly promise: Promise<void>
+  readonly resolve: () => void
+}
+
 /** Where a request and the test wait for each other. */
 export class Gate {
-  readonly reached = Promise.withResolvers<void>()
-  readonly opened = Promise.withResolvers<void>()
+  readonly reached: Signal = Promise.withResolvers<void>()
+  readonly opened: Signal = Promise.withResolvers<void>()
   /** The request has ended, or is held by its next gate. */
-  readonly passed = Promise.withResolvers<void>()
+  readonly passed: Signal = Promise.withResolvers<void>()
   /** Whether a request is on its way through this gate. */
   isTaken = false
 }
