@@ -223,6 +223,18 @@ test.describe('with one server', () => {
     await expectFinalFailure(cluster, 'Lost commands: 0.')
   })
 
+  test('play goes on from the moment at which a broken rule has paused time', async ({
+    cluster,
+  }) => {
+    await cluster.put('x', '1')
+    await cluster.crash('S1', { type: 'erase' })
+    await cluster.restart('S1')
+    await expect(cluster).toBreak('Terms and Votes')
+    await cluster.until(({ mode }) => mode === 'review')
+    await cluster.play()
+    expect((await cluster.state()).mode).not.toBe('review')
+  })
+
   test('a reload continues the opened run in which the test has acted', async ({ cluster }) => {
     await cluster.open('cluster S1\ntimeout S1')
     await cluster.play()

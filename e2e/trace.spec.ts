@@ -7,6 +7,7 @@ test('traces are judged beside the own cluster', async ({ raft, page, share, vie
 
   await test.step('the sample trace opens at its verdict, and leaves the cluster alone', async () => {
     await raft.put('x', 'mine')
+    const api = await page.evaluateHandle(() => window.raft)
     await trace.press('Check')
     await trace.press('Try a sample trace')
     await expect(trace.verdict).toHaveText('Forbidden')
@@ -21,7 +22,7 @@ test('traces are judged beside the own cluster', async ({ raft, page, share, vie
     await trace.press('Ring')
     await expect(trace.servers.first()).toHaveAccessibleName('n1, crashed, term unknown')
     await expect(trace.body).not.toContainText(/S1|invariants|replay|Fork/, { useInnerText: true })
-    await expect(page.evaluate(() => window.raft.state())).rejects.toThrow('A trace is shown')
+    await expect(api.evaluate((kept) => kept.state())).rejects.toThrow('A trace is shown')
 
     await trace.press('Sandbox')
     await expect(view.servers).toHaveCount(5)

@@ -95,7 +95,7 @@ export interface Cluster
    * The options are `seed` and `faults`. Throws unless the verdict is `pass`.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>
-  /** Reloads the page in mid-work. All threads end, and the servers start from their databases. */
+  /** Reloads the page in mid-work. All threads end, and the servers start from their databases. Time is paused again if the test began paused. */
   reload(): Promise<void>
   /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time is paused. */
   open(source: string): Promise<void>

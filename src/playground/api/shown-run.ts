@@ -11,7 +11,8 @@ export interface ShownRun {
   readonly call: <T>(act: (run: Run) => Promise<T>) => Promise<T>
 }
 
-export function followShownRun(runs: Runs): ShownRun {
+/** `checkPage` throws on a page where `raft` must not be used. */
+export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun {
   const store = shownRunStore(runs)
   const apiOf = weakMemoize(({ cluster, clusterStore }: Run) =>
     createRaftApi(cluster, clusterStore),
@@ -38,7 +39,7 @@ export function followShownRun(runs: Runs): ShownRun {
       unsubscribe()
     }
   })
-  const raft: RaftApi = {
+  const unchecked: RaftApi = {
     ...forwarded((api) => api),
     version: shown().version,
     ask: forwarded((api) => api.ask),
@@ -47,7 +48,7 @@ export function followShownRun(runs: Runs): ShownRun {
     event: (kind) => shown().event(kind),
     until: (...given) => call(() => until(...given)),
     async ready() {
-      await raft.until(isAnyServerUp)
+      await unchecked.until(isAnyServerUp)
     },
     backToOwn() {
       void runs.showSandbox()
@@ -63,5 +64,18 @@ export function followShownRun(runs: Runs): ShownRun {
       rename: (branch, name) => shown().debug.rename(branch, name),
     },
   }
-  return { raft, call }
+  return { raft: withCheck(unchecked, checkPage), call }
+}
+
+/** The same functions, also those of its parts, but each one calls `check` first. */
+function withCheck<Part extends object>(part: Part, check: () => void): Part {
+  const members = Object.entries(part).map(([name, member]) => {
+    if (typeof member === 'object') return [name, withCheck(member, check)]
+    function checked(...given: unknown[]): unknown {
+      check()
+      return member(...given)
+    }
+    return [name, typeof member === 'function' ? checked : member]
+  })
+  return Object.fromEntries(members)
 }

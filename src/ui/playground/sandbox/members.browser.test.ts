@@ -171,7 +171,7 @@ describe('options and rules', () => {
     await click('Rules', 'dialog')
     await click('A restarted server remembers its vote', 'dialog')
     expect(asked).toEqual([
-      { type: 'setOptions', options: { preVote: false, sticky: true } },
+      { type: 'setOptions', options: { preVote: false } },
       { type: 'setRule', rule: 'rememberVote', isOn: false },
     ])
     // A dialog opens right after it is drawn.
