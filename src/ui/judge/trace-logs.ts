@@ -31,7 +31,7 @@ export function traceLogs(
       valuesLength: 0,
       notesLength: 0,
       hasFoot: true,
-      wantedColumns: 12,
+      commandLength: maxCommandLength,
       wordsWidth: Math.round(Math.max(96, 0.22 * width)),
     },
     start: run.firstIndex,
@@ -90,11 +90,12 @@ function rowOf(id: string, name: string, server: ObservedServer, scale: Scale): 
 }
 
 function piecesOf(server: ObservedServer, columns: readonly Column[]): readonly Piece[] {
-  const last = columns.findLast((column) => column.type === 'entries')?.last ?? 0
+  const last = columns.findLast((column) => column.type === 'entries')?.index ?? 0
   return columns.map((column, place): Piece => {
-    const plain = { first: last, last, ...column, place, span: 1, text: '', isQuiet: false }
+    const index = column.type === 'entries' ? column.index : last
+    const plain = { first: index, last: index, place, span: 1, text: '', isQuiet: false }
     if (column.type !== 'entries') return { ...plain, type: column.type }
-    const entry = observedEntry(server, column.first)
+    const entry = observedEntry(server, index)
     if (entry === null) return { ...plain, type: 'empty' }
     return { ...plain, type: 'entry', text: fitText(commandOf(entry) || '?', maxCommandLength) }
   })

@@ -442,12 +442,12 @@ describe('a file', () => {
     ranges.push(...attributesOf(strip, 'aria-valuetext'))
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 17 to 27 of 41",
-        "index 28 to 41 of 41",
-        "index 14 to 36 of 41",
-        "index 1 to 24 of 41",
-        "index 30 to 41 of 41",
-        "index 17 to 27 of 41",
+        "index 18 to 26 of 41",
+        "index 27 to 35 of 41",
+        "index 18 to 26 of 41",
+        "index 1 to 10 of 41",
+        "index 32 to 41 of 41",
+        "index 18 to 26 of 41",
       ]
     `)
     await seesLine(11)

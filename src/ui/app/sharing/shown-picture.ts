@@ -14,8 +14,8 @@ export function holdPicture(stores: Stores): () => Promise<string> {
   const { selection, stage, grain } = stores.viewStore.getState()
   const still = stillOf(stores, selection)
   const slide = shownSlideStore.getState()
-  // The rows of a slide follow the newest entries, which the user may have scrolled away from.
-  const logs = copyOf('[data-scrolled=true]')
+  // The rows of a slide have no columns of state, and follow the newest entries, which the user may have scrolled away from.
+  const logs = copyOf(':is([data-size=table], [data-scrolled=true])')
   if (slide !== null) return () => svgOfFrame(still, slide, logs)
   const { debugStore, clusterStore } = still
   const { text } = sentenceOf(debugStore.getState(), clusterStore.getState(), false, grain)

@@ -16,19 +16,22 @@ export interface Count {
   readonly text: string
   /** The short form, such as `3 of 5`. */
   readonly counted: string
+  /** What is counted, such as `copies`. It stands beside the seats where only one word fits. */
+  readonly noun: string
 }
 
 /** Counts the voters that pass a test. `say` gets their number, such as `3 of 5`. */
 export function countOf(
   configuration: Configuration,
   isCounted: (id: ServerId) => boolean,
-  say: (counted: string) => string,
+  noun: string,
+  say = (counted: string): string => `${counted} ${noun}`,
 ): Count {
   const rows = halvesOf(configuration).map(({ voters, needed }) => {
     return { voters: voters.length, needed, taken: voters.filter(isCounted).length }
   })
   const counted = countText(configuration, (_, place) => rows[place]?.taken ?? 0)
-  return { rows, text: say(counted), counted }
+  return { rows, text: say(counted), counted, noun }
 }
 
 /** In the units of the drawing, of which 16 are as high as a line of text. */

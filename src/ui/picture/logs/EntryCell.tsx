@@ -6,9 +6,10 @@ import { isQuiet as isQuietText } from './log-texts'
 
 /**
  * stacked: "term 2" above the text. flat: "t2" beside it, for low rows. inline: the text only, for
- * a message or a sentence. narrow: the term only, as "t2", for a long log. blank: no writing, for a thumbnail.
+ * a message or a sentence. narrow: the term only, as "t2", for a long log.
+ * numbered: the term as a number, and the text in small print, for the sandbox's table. blank: no writing, for a thumbnail.
  */
-type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
+type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'numbered' | 'blank'
 
 /**
  * new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk.
@@ -29,8 +30,6 @@ export interface EntryCellProps {
   /** Whether a stacked cell says "t2". */
   readonly isCompact?: boolean | undefined
   readonly mark?: CellMark | undefined
-  /** Small print after the text: how many attempts the cell stands for. */
-  readonly tries?: string | undefined
   /** A third line. */
   readonly children?: ReactNode
 }
@@ -41,8 +40,9 @@ export interface EntryCellProps {
  */
 export function EntryCell(props: EntryCellProps) {
   const tintOf = useTintOf()
-  const { term, text, isCommitted, form = 'stacked', mark, tries } = props
-  const isNumber = term !== null && form !== 'blank' && (form === 'narrow' || text === '')
+  const { term, text, isCommitted, form = 'stacked', mark } = props
+  const isNumber =
+    term !== null && form !== 'blank' && (form === 'narrow' || form === 'numbered' || text === '')
   const isQuiet = props.isQuiet ?? isQuietText(text)
   const termText = form === 'flat' || props.isCompact ? `t${term}` : `term ${term}`
   return (
@@ -66,7 +66,11 @@ export function EntryCell(props: EntryCellProps) {
           <b data-quiet={isQuiet} translate="no">
             {text}
           </b>
-          {tries && <small>{tries}</small>}
+        </span>
+      )}
+      {form === 'numbered' && text !== '' && (
+        <span data-quiet={isQuiet} translate="no">
+          {text}
         </span>
       )}
       {props.children}

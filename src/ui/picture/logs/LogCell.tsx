@@ -3,10 +3,12 @@ import { memo } from 'react'
 import { EntryCell, type EntryCellProps } from './EntryCell'
 import styles from './LogGrid.module.css'
 import type { CellState } from './log-view'
+import { RowMarks, type RowMarksProps } from './RowMarks'
 
-export interface LogCellProps extends Omit<EntryCellProps, 'children'> {
-  readonly id: string
+export interface LogCellProps extends Omit<EntryCellProps, 'children'>, RowMarksProps {
   readonly index: number
+  /** How many columns stand before that of the first index. */
+  readonly columnsBefore: number
   /** Over how many columns it reaches. */
   readonly span?: number
   /** Null if the log has no entry at this index. */
@@ -18,16 +20,12 @@ export interface LogCellProps extends Omit<EntryCellProps, 'children'> {
   /** Stands in an empty cell, and may reach over the next ones. */
   readonly note?: string
   readonly isSelected: boolean
-  /** The leader whose matchIndex or nextIndex for this server is here, and that index. */
-  readonly leader?: string | null
-  readonly matchIndex?: number | null
-  readonly nextIndex?: number | null
   readonly label: string
 }
 
 /** A cell of the table. All props are primitive values, so that React draws it again only if it has changed. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { id, index, state, text, subtitle, leader, matchIndex, nextIndex, label } = props
+  const { id, index, state, text, subtitle, label } = props
   const hasEntry = props.mark === 'gone' || (state !== 'snapshot' && state !== null)
   // One low cell has no room for a snapshot's second text.
   const hasRoom = props.form !== 'flat' || (props.span ?? 1) > 1
@@ -37,7 +35,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       id={`log-${id}-${index}`}
       role="gridcell"
       colSpan={props.span}
-      aria-colindex={index + 1}
+      aria-colindex={index + props.columnsBefore}
       aria-label={label}
       title={state === null ? undefined : label}
       aria-selected={props.isSelected}
@@ -56,20 +54,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       )}
       {hasEntry && <EntryCell {...props}>{small}</EntryCell>}
       {props.note && <small className={styles.note}>{props.note}</small>}
-      {matchIndex != null && (
-        <i
-          className={styles.match}
-          data-row={leader}
-          title={`matchIndex: ${leader} knows that ${id} has all entries up to ${matchIndex}`}
-        />
-      )}
-      {nextIndex != null && (
-        <i
-          className={styles.next}
-          data-row={leader}
-          title={`nextIndex: the next entry that ${leader} sends to ${id} is ${nextIndex}`}
-        />
-      )}
+      <RowMarks {...props} />
     </td>
   )
 })

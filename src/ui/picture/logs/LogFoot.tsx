@@ -15,7 +15,6 @@ interface LogFootProps {
 /** The line below the logs: small print, and the strip of a long log. */
 export function LogFoot({ grid, words }: LogFootProps) {
   const { hasMore, isFollowing, scrollTo } = grid.scroll
-  const hasThinCells = grid.widths.some((width) => width < grid.layout.narrow)
   return (
     <div className={styles.foot}>
       {words && (
@@ -23,9 +22,7 @@ export function LogFoot({ grid, words }: LogFootProps) {
           <b>{words.name}</b> {words.text}
         </p>
       )}
-      {!words && hasThinCells && !hasMore && (
-        <p className={styles.readout}>Thin cells are entries that Raft writes for itself.</p>
-      )}
+      {!words && <Legend />}
       {hasMore && <LogOverview grid={grid} />}
       {hasMore && (
         <button
@@ -38,6 +35,23 @@ export function LogFoot({ grid, words }: LogFootProps) {
         </button>
       )}
     </div>
+  )
+}
+
+function Legend() {
+  return (
+    <p className={styles.legend}>
+      <span>A cell’s number is its term.</span>
+      <span>
+        <i className={styles.commit} /> committed
+      </span>
+      <span translate="no">
+        <i className={styles.match} /> matchIndex
+      </span>
+      <span translate="no">
+        <i className={styles.next} /> nextIndex
+      </span>
+    </p>
   )
 }
 

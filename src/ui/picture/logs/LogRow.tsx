@@ -1,19 +1,20 @@
-import { Fragment, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
 import { usePicture, useTintOf } from '../../parts/picture-context'
-import { Seats } from '../../parts/server/Seats'
 import { rem } from '../../parts/text-scale'
 import { EntryCell } from './EntryCell'
-import { fitWords } from './fit-words'
 import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
 import { LogValues } from './LogState'
-import { asideWidth, needsNote, noteLines } from './log-columns'
-import { smallWidth, widthOfCell, wordsFont } from './log-layout'
+import { needsNote, noteLines } from './log-columns'
+import { fitCell, smallWidth, widthOfCell } from './log-layout'
 import { rangeText } from './log-texts'
 import type { Aside, Piece } from './logs-model'
+import { RowMarks, type RowMarksProps } from './RowMarks'
+import { StateCells } from './StateCells'
 import type { Grid } from './use-grid'
+import { roomAfterLog, roomUnderRole, Words } from './Words'
 
 interface LogRowProps {
   readonly grid: Grid
@@ -35,8 +36,11 @@ export function LogRow(props: LogRowProps) {
   const tintOf = useTintOf()
   const hasTerms = usePicture().parts.has('terms')
   const tint = row.role === 'down' ? 0 : tintOf(hasTerms ? (row.term ?? 0) : 1)
+  const underRole = roomUnderRole(grid)
+  const marksAtStart = row.matchIndex === 0 && <RowMarks {...marksIn(row, 0, 0)} />
   return (
     <tr
+      data-role={row.role}
       data-known={row.lastIndex !== null}
       data-tint={tint}
       data-apart={row.isApart}
@@ -51,21 +55,26 @@ export function LogRow(props: LogRowProps) {
       >
         <RowName {...props} />
         {row.isApart === true && <i className={styles.apart} />}
-        {row.matchIndex === 0 && (
-          <i
-            className={styles.match}
-            data-row={model.leader}
-            title={`matchIndex: ${model.leader} does not know yet which entries ${id} has`}
-          />
-        )}
+        {row.state === undefined && marksAtStart}
       </th>
+      {row.state !== undefined && (
+        <StateCells
+          id={id}
+          state={row.state}
+          columns={layout.stateColumns}
+          words={underRole !== null && <Words {...props} room={underRole} isOneLine />}
+          marks={marksAtStart}
+        />
+      )}
       <Cells {...props} />
       {props.role !== undefined && <td role="gridcell">{props.role}</td>}
       {grid.aside > 0 && (
         <td role="gridcell" className={styles.aside} data-aside={id}>
           <div>
             {row.aside && <Ghosts {...row.aside} grid={grid} />}
-            <Words {...props} />
+            {underRole === null && (
+              <Words {...props} room={roomAfterLog(grid, row, props.role !== undefined)} />
+            )}
           </div>
         </td>
       )}
@@ -92,20 +101,30 @@ export function LogRow(props: LogRowProps) {
 function Cells(props: LogRowProps) {
   const { row } = props
   return row.pieces.map((piece, i) => {
-    if (piece.type === 'fold' || piece.type === 'more')
-      return <FoldCell key={piece.place} {...props} piece={piece} />
-    if (piece.type === 'gap')
-      return (
-        <td key={piece.place} role="gridcell" className={styles.elided}>
-          {(row.lastIndex ?? Infinity) > piece.last && '···'}
-        </td>
-      )
-    return <LogCell key={piece.place} {...cellProps(props, piece, row.pieces[i - 1])} />
+    const before = row.pieces[i - 1]
+    if (piece.type !== 'fold' && piece.type !== 'more' && piece.type !== 'gap')
+      return <LogCell key={piece.place} {...cellProps(props, piece, before)} />
+    // It has the marks of the indexes that it stands for.
+    const last = (row.pieces[i + 1]?.first ?? Infinity) - 1
+    const marks = <RowMarks {...marksIn(row, (before?.last ?? 0) + 1, last)} />
+    if (piece.type !== 'gap')
+      return <FoldCell key={piece.place} {...props} piece={piece} marks={marks} />
+    return (
+      <td key={piece.place} role="gridcell" className={styles.elided}>
+        {(row.lastIndex ?? Infinity) > piece.last && '···'}
+        {marks}
+      </td>
+    )
   })
 }
 
+interface FoldCellProps extends LogRowProps {
+  readonly piece: Piece
+  readonly marks: ReactNode
+}
+
 /** Stands for the entries before or after those in view. */
-function FoldCell({ row, grid, piece }: LogRowProps & { readonly piece: Piece }) {
+function FoldCell({ row, grid, piece, marks }: FoldCellProps) {
   const isOlder = piece.type === 'fold'
   return (
     <td
@@ -118,6 +137,7 @@ function FoldCell({ row, grid, piece }: LogRowProps & { readonly piece: Piece })
       <span>
         {isOlder ? foldText(row.lastIndex, grid.firstSeen) : laterText(piece, row.lastIndex)}
       </span>
+      {marks}
     </td>
   )
 }
@@ -141,39 +161,6 @@ function RowName({ row, grid }: LogRowProps) {
   )
 }
 
-/** The space before the words, in pixels. */
-const wordsMargin = 10
-
-/** What the row says about its server, in the room that its ghosts leave. */
-function Words({ row, grid, role }: LogRowProps) {
-  const { layout } = grid
-  if (row.words === undefined) return null
-  const before = role === undefined ? asideWidth([row], layout, grid.hasNotes) : roleWidth(grid)
-  const room = { width: grid.aside - before - wordsMargin, height: layout.rowHeight }
-  if (room.width < 4 * layout.font) return null
-  const { counts, phrases } = fitWords(row.words, { ...room, font: wordsFont(layout) })
-  return (
-    <p className={styles.words} data-words={row.id}>
-      {counts.map(({ rows, text }, i) => (
-        <Fragment key={i}>
-          <Seats rows={rows} />
-          <b>{text}</b>
-        </Fragment>
-      ))}
-      {phrases.map(({ text, tone }, i) => (
-        <span key={text} data-tone={tone}>
-          {i < phrases.length - 1 ? `${text},` : text}
-        </span>
-      ))}
-    </p>
-  )
-}
-
-/** A role and its timer take about half of a row. */
-function roleWidth({ aside, layout }: Grid): number {
-  return Math.min(Math.round(0.52 * aside), 20 * layout.font)
-}
-
 function Ghosts(props: Aside & { readonly grid: Grid }) {
   const { ghosts, grid } = props
   const { layout } = grid
@@ -183,8 +170,7 @@ function Ghosts(props: Aside & { readonly grid: Grid }) {
         <span key={i} style={{ width: rem(widthOfCell(ghost, layout) - layout.gap) }}>
           <EntryCell
             {...ghost}
-            form={layout.form}
-            isCompact={layout.isCompact}
+            {...fitCell(ghost, Infinity, layout)}
             isCommitted={false}
             mark="gone"
           />
@@ -211,8 +197,9 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
   const length = row.lastIndex ?? 0
   const endsOutOfView = before?.type === 'gap' && length > 0 && length < first
   const empty: LogCellProps = {
-    id: row.id,
+    ...marksIn(row, first, last),
     index,
+    columnsBefore: columnsBefore(grid),
     span,
     state: null,
     term: null,
@@ -221,12 +208,28 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
     isCommitted: false,
     note: endsOutOfView ? lengthText(length, grid, place) : '',
     isSelected: chosen !== undefined,
-    leader: grid.model.leader ?? null,
-    matchIndex: within(row.matchIndex),
-    nextIndex: within(row.nextIndex),
     label: `${row.id}, index ${rangeText(first, last)}, no entry`,
   }
   return { ...empty, ...row.cellOf(piece, width, grid.layout) }
+}
+
+/** The marks of a row that lie at the indexes from `first` to `last`. */
+function marksIn(row: LogRowProps['row'], first: number, last: number): RowMarksProps {
+  const within = (index: number | null | undefined) =>
+    index != null && first <= index && index <= last ? index : null
+  return {
+    id: row.id,
+    leader: row.leader ?? null,
+    matchIndex: within(row.matchIndex),
+    nextIndex: within(row.nextIndex),
+    // At a commit index of 0, there is no entry to draw a line after.
+    commitIndex: within(row.state?.commit) || null,
+  }
+}
+
+/** How many columns stand before that of the first index. */
+export function columnsBefore({ layout }: Grid): number {
+  return 1 + layout.stateColumns.length
 }
 
 /** The length of a log that ends in a gap. It reaches over the empty cells from `place` on, but not into the words. */
@@ -247,82 +250,4 @@ function laterText({ last }: Piece, length: number | null): string {
   const hidden = (length ?? Infinity) - last
   if (hidden <= 0) return ''
   return hidden < 100 ? `+${hidden}` : '→'
-}
-
-/** The header: each column's indexes and width. The first index at which logs differ is marked. */
-export function LogAxis({
-  grid,
-  isBare,
-}: Pick<LogRowProps, 'grid'> & { readonly isBare: boolean }) {
-  const { layout, columns, widths, model } = grid
-  const gone = grid.hasNotes ? '' : model.ghostIndexes
-  const isTight =
-    smallWidth(String(grid.end), layout) + 4 > Math.max(layout.narrow, Math.min(...widths))
-  const indexes = columns.map((column, i) => {
-    const width = widths[i] ?? 0
-    if (column.type === 'fold') return <FoldHead key={i} grid={grid} width={width} />
-    if (column.type !== 'entries')
-      return <td key={i} role="gridcell" style={{ width: rem(width) }} />
-    const { first, last } = column
-    const text =
-      model.reference && first > 1 && first === model.start ? `≤${last}` : rangeText(first, last)
-    // Every fifth index is written, even if it reaches over its neighbours. The others need the room.
-    const isFifth = first === last && first % 5 === 0
-    const isLeftOut = !isFifth && smallWidth(text, layout) + (isTight ? 8 : 0) > width
-    return (
-      <th
-        key={i}
-        scope="col"
-        aria-colindex={first + 1}
-        style={{ width: rem(width) }}
-        data-conflict={!model.isSlide && first === model.conflict?.first}
-      >
-        <span className={isLeftOut ? 'vh' : undefined}>{text}</span>
-      </th>
-    )
-  })
-  return (
-    <thead>
-      <tr aria-rowindex={1} className={styles.indexes}>
-        <th scope="col" aria-colindex={1}>
-          <span className={isBare ? 'vh' : undefined}>{isBare ? 'server' : 'index'}</span>
-        </th>
-        {indexes}
-        {isBare && (
-          <th scope="col" style={{ width: rem(roleWidth(grid)) }}>
-            <span className="vh">role</span>
-          </th>
-        )}
-        {grid.aside > 0 && (
-          <th
-            scope="col"
-            className={styles.gone}
-            style={{ width: rem(grid.aside - (isBare ? roleWidth(grid) : 0)) }}
-          >
-            {gone && <span>{`was ${gone} `}</span>}
-            <span className="vh">notes</span>
-          </th>
-        )}
-        {layout.notes > 0 && (
-          <th scope="col" className={styles.notes}>
-            {model.notesTitle}
-          </th>
-        )}
-        {layout.values > 0 && (
-          <th scope="col" className={styles.values}>
-            values
-          </th>
-        )}
-      </tr>
-    </thead>
-  )
-}
-
-function FoldHead({ grid, width }: { readonly grid: Grid; readonly width: number }) {
-  const text = rangeText(1, grid.firstSeen - 1)
-  return (
-    <td role="gridcell" style={{ width: rem(width) }} data-fold>
-      {smallWidth(text, grid.layout) <= width && text}
-    </td>
-  )
 }

@@ -12,7 +12,8 @@ import type { Selection } from '../../../playground/store/selection-store'
 import { rem } from '../../parts/text-scale'
 import type { Size } from '../../parts/use-size'
 import styles from './LogGrid.module.css'
-import { LogAxis, LogRow } from './LogRow'
+import { LogAxis } from './LogAxis'
+import { columnsBefore, LogRow } from './LogRow'
 import { leastHeight, variablesOf } from './log-layout'
 import type { LogsModel } from './logs-model'
 import { useGrid, type Grid } from './use-grid'
@@ -67,7 +68,7 @@ export function LogTable({
         ...variablesOf(layout, grid.lineHeight),
         minHeight: model.isSlide ? undefined : rem(leastHeight(model.content)),
       }}
-      data-size={model.isSlide ? 'slide' : undefined}
+      data-size={model.isSlide ? 'slide' : 'table'}
       data-form={layout.form}
       data-compact={layout.isCompact}
       data-low={layout.rowHeight < lowRowHeight}
@@ -118,7 +119,7 @@ function Table({
       role="grid"
       aria-label="Logs of all servers, one column an index"
       aria-rowcount={grid.rows.length + 1}
-      aria-colcount={grid.end + 1 + others.length + Number(roleOf !== undefined)}
+      aria-colcount={grid.end + columnsBefore(grid) + others.length + Number(roleOf !== undefined)}
       aria-activedescendant={
         isSelectionInView ? `log-${selection.server}-${selection.index}` : undefined
       }

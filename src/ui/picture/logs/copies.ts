@@ -26,7 +26,7 @@ export function copiesOf(world: World, look: Target | null): Copies | null {
   const count = countOf(
     placedOf(slot).configuration,
     (id) => holds(disks[id] ?? emptyLog, index, term),
-    (counted) => `${counted} copies`,
+    'copies',
   )
   return { server: slot.id, index, term, ...count }
 }

@@ -5,7 +5,14 @@ import type { RowWords } from './logs-model'
 
 const font = 12
 const words: RowWords = {
-  counts: [{ rows: [{ voters: 5, needed: 3, taken: 1 }], text: '1 of 5 votes', counted: '1 of 5' }],
+  counts: [
+    {
+      rows: [{ voters: 5, needed: 3, taken: 1 }],
+      text: '1 of 5 votes',
+      noun: 'copies',
+      counted: '1 of 5',
+    },
+  ],
   phrases: [{ text: 'after a timeout' }, { text: 'slow' }],
 }
 

@@ -6,11 +6,8 @@ import {
   followedColumn,
   placesFrom,
   shareWidth,
-  wishesOf,
   type Wish,
 } from './log-columns'
-import { smallWidth, type LogLayout } from './log-layout'
-import type { LogsModel, Piece } from './logs-model'
 
 const span = { start: 3, end: 30, seen: 8 }
 
@@ -95,13 +92,4 @@ it.each([
   ['the view ends no later than the log', 99, 92],
 ])('of 100 entries in 9 columns, %s', (_, focus, first) => {
   expect(columnAround({ start: 1, end: 100, seen: 9 }, focus)).toBe(first)
-})
-
-it('a thin column leaves a gap beside an index of two digits', () => {
-  const layout = { font: 12, thin: 14, gap: 4, wide: 50, margin: 12 } as LogLayout
-  const noOp = { type: 'entry', place: 0, span: 1, text: 'no-op', isQuiet: true } as Piece
-  const model = { thinBefore: Infinity } as LogsModel
-  expect(wishesOf([{ type: 'entries', first: 10, last: 10 }], [noOp], layout, model)).toMatchObject(
-    [{ rank: 'thin', width: smallWidth('10', layout) + layout.gap }],
-  )
 })

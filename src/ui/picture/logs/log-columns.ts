@@ -1,5 +1,5 @@
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
-import { isQuiet, isSession, rangeText } from './log-texts'
+import { isQuiet, isSession } from './log-texts'
 import type { Aside, Column, LogsModel, Piece, RowModel } from './logs-model'
 
 /** The columns that there are, and how many of them are in view. */
@@ -36,7 +36,7 @@ export function columnAround(span: Span, focus: number): number {
   return Math.max(span.start, Math.min(lastPage(span), focus - Math.floor(span.seen / 3)))
 }
 
-/** The number of a column. fold: stands for those before the first one. gap: for those between its neighbours. more: for all after the last one. */
+/** The index of a column. fold: stands for those before the first one. gap: for those between its neighbours. more: for all after the last one. */
 export type Place = number | 'fold' | 'gap' | 'more'
 
 /**
@@ -71,9 +71,9 @@ export interface Wish {
   readonly whole: number
   /**
    * changed: a command that the step is about. urgent: a conflict or a snapshot. quiet: no-ops and sessions.
-   * thin: the same, without their texts. none: it has no text.
+   * fold: it stands for other columns. none: it has no text.
    */
-  readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'thin' | 'none'
+  readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'fold' | 'none'
 }
 
 /** The width of a column that stands for others, in logs that end at an index. */
@@ -81,41 +81,31 @@ export function foldWidth(end: number, layout: LogLayout): number {
   return smallWidth(`to ${Math.max(10, end)}`, layout) + layout.gap
 }
 
-/** How wide each column would like to be. */
+/** How wide each column of a slide would like to be. */
 export function wishesOf(
   columns: readonly Column[],
   pieces: readonly Piece[],
   layout: LogLayout,
-  { conflict, lookedAt, thinBefore = 0, end }: LogsModel,
+  { conflict, lookedAt, end }: LogsModel,
 ): readonly Wish[] {
   return columns.map((column, at): Wish => {
     if (column.type !== 'entries') {
       const width = foldWidth(end, layout)
-      return { width, whole: width, rank: 'thin' }
+      return { width, whole: width, rank: 'fold' }
     }
     const own = pieces.filter(
       ({ place, span, text }) => text !== '' && place <= at && at < place + span,
     )
     const needs = own.map((piece) => Math.ceil(widthOfCell(piece, layout) / piece.span))
-    const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
-    const isLookedAt = own.length > 0 && column.first === lookedAt
-    if (!isLookedAt && column.last < thinBefore && isBookkeeping(own)) {
-      const thin = Math.max(layout.thin, label)
-      return { width: thin, whole: thin, rank: 'thin' }
-    }
+    const label = smallWidth(String(column.index), layout) + layout.gap
+    const isLookedAt = own.length > 0 && column.index === lookedAt
     const isShared = own.length > 0 && own.every(({ span }) => span > 1)
     const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
     const wholes = own.map((piece) => widthOfCell(piece.whole ?? piece, layout) / piece.span)
     const whole = Math.ceil(Math.max(width, ...wholes))
-    const isUrgent = column.first === conflict?.first || column.last > column.first
+    const isUrgent = column.index === conflict?.first
     return { width, whole, rank: isLookedAt ? 'changed' : rankOf(own, isUrgent) }
   })
-}
-
-/** Whether a column has only entries that Raft writes for itself, and perhaps a part of a snapshot. */
-function isBookkeeping(pieces: readonly Piece[]): boolean {
-  const cells = pieces.filter(({ type, span }) => type !== 'snapshot' || span < 6)
-  return cells.length > 0 && cells.every(({ type, text }) => type === 'entry' && isQuiet(text))
 }
 
 /** How much the texts of a column's pieces matter. */
@@ -131,7 +121,7 @@ function rankOf(pieces: readonly Piece[], isUrgent: boolean): Wish['rank'] {
 
 /** The order in which wishes are fulfilled. */
 const turns = [
-  ['thin', 'width'],
+  ['fold', 'width'],
   ['changed', 'width'],
   ['urgent', 'width'],
   ['changed', 'whole'],

@@ -3,7 +3,7 @@ import type { CSSProperties } from 'react'
 import { rem } from '../../parts/text-scale'
 import type { Size } from '../../parts/use-size'
 import type { EntryCellProps } from './EntryCell'
-import { isQuiet as isQuietText, lengthOf } from './log-texts'
+import { fitText, lengthOf } from './log-texts'
 
 /** What the logs have to show. Lengths are in characters, and 0 if there is no such text. */
 export interface LogContent {
@@ -26,10 +26,15 @@ export interface LogContent {
   readonly hasFoot?: boolean
   /** The room that the words after the logs keep, in pixels. */
   readonly wordsWidth?: number
-  /** How many columns the font leaves room for, if more than a few. */
-  readonly wantedColumns?: number
+  /** The length of the longest command among the newest entries. 0 if a table's cells show only their terms. */
+  readonly commandLength?: number
   /** How many lines of text stand above and below the table, for faults and clients. */
   readonly linesAround?: number
+}
+
+export interface StateColumn {
+  readonly name: 'role' | 'term' | 'vote' | 'commit'
+  readonly width: number
 }
 
 /** The measures of the log grid, in the pixels of `useScaledSize`. All follow from the size of the font. */
@@ -43,13 +48,14 @@ export interface LogLayout {
   readonly head: number
   readonly values: number
   readonly notes: number
+  readonly stateColumns: readonly StateColumn[]
+  /** How many letters of a command fit into a table's cell. A slide has none, because its cells differ in width. */
+  readonly letters?: number
   /** How many characters fit into `values`. */
   readonly valuesLength: number
   /** The width of a column with a short command, and of one whose cells have shrunk to their term. */
   readonly wide: number
   readonly narrow: number
-  /** The width of a column of bookkeeping entries. */
-  readonly thin: number
   /** What a column needs beside the text of its cell. */
   readonly margin: number
   /** The space between two cells. */
@@ -75,8 +81,7 @@ export function fitLogs(
   { width, height }: Size,
   columnsWidth: (layout: LogLayout) => number,
 ): LogLayout {
-  const lineHeight = lineHeightIn(content, { width, height })
-  const perRow = (height - heightBeside(content, lineHeight)) / Math.max(1, content.rows)
+  const perRow = roomPerRow(content, { width, height })
   const lines = content.hasSerials === true ? rowHeights.usual + 1 : rowHeights.usual
   const most = Math.min(perRow / lines, 28, Math.max(18, width / 29))
   const largest = Math.max(minFont, Math.floor(most))
@@ -89,6 +94,12 @@ export function fitLogs(
   return [...usual, compact(inFont(minFont), content)].find(fits) ?? tightest
 }
 
+/** The height that the box has for each row. */
+export function roomPerRow(content: LogContent, room: Size): number {
+  const beside = heightBeside(content, lineHeightIn(content, room))
+  return (room.height - beside) / Math.max(1, content.rows)
+}
+
 function compact(layout: LogLayout, content: LogContent): LogLayout {
   const { narrow, gap, margin, form, font } = layout
   // A server's term stands below its disc, where the row is high enough.
@@ -97,7 +108,7 @@ function compact(layout: LogLayout, content: LogContent): LogLayout {
 }
 
 /** The logs in this font, with rows that are at most `room` pixels high if they can be. */
-function logLayout(content: LogContent, font: number, room: number): LogLayout {
+export function logLayout(content: LogContent, font: number, room: number): LogLayout {
   const rowHeight = Math.max(leastRowHeight(content), Math.floor(room))
   const form = rowHeight < rowHeights.stacked ? 'flat' : 'stacked'
   const gap = Math.round(font * 0.36)
@@ -123,7 +134,7 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
     notes: widthOf(content.notesLength, 0.55 * small),
     wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,
     narrow: Math.ceil(Math.max(1.4 * font, term + 0.35 * font + 5)) + gap,
-    thin: Math.ceil(0.8 * font) + gap,
+    stateColumns: [],
     margin,
     gap,
     cellHeight: Math.min(rowHeight - 4, Math.max(Math.round(rowHeight * 0.84), 30)),
@@ -135,8 +146,8 @@ function logLayout(content: LogContent, font: number, room: number): LogLayout {
 export interface CellText {
   readonly text: string
   readonly isQuiet: boolean
-  /** Small print after the text, such as ` ×9`. */
-  readonly tries?: string | undefined
+  /** Stands in a table's cell that has no room for the text. By default, the text is shortened. */
+  readonly short?: string | undefined
   /** Small print below the text, such as `A #2`. */
   readonly serial?: string
   /** What it says where there is room, if that is more. */
@@ -144,41 +155,43 @@ export interface CellText {
 }
 
 /** The width of a column whose cell shows this text. */
-export function widthOfCell(
-  { text, isQuiet, tries = '', serial = '' }: CellText,
-  layout: LogLayout,
-): number {
+export function widthOfCell({ text, isQuiet, serial = '' }: CellText, layout: LogLayout): number {
   const { font, margin, wide } = layout
+  if (layout.letters !== undefined) return wide
   const letter = isQuiet ? 0.54 * Math.max(minFont, 0.85 * font) : 0.63 * font
-  return Math.max(
-    wide,
-    smallWidth(serial, layout),
-    Math.ceil(lengthOf(text) * letter + smallWidth(tries, layout) + margin),
-  )
+  return Math.max(wide, smallWidth(serial, layout), Math.ceil(lengthOf(text) * letter + margin))
 }
 
-/** The longest text of a cell that fits into a column, or else only its term. A thin one has no writing. */
+/** The longest text of a cell that fits into a column, or else only its term. */
 export function fitCell(
   piece: CellText,
   width: number,
   layout: LogLayout,
 ): CellText & Pick<EntryCellProps, 'form' | 'isCompact'> {
-  if (width < layout.narrow && isQuietText(piece.text))
-    return { text: '', isQuiet: true, form: 'blank' }
+  if (layout.letters !== undefined)
+    return { text: textInTable(piece, layout), isQuiet: piece.isQuiet, form: 'numbered' }
   const fitting = [piece.whole ?? piece, piece].find((each) => widthOfCell(each, layout) <= width)
-  const { text, isQuiet, tries } = fitting ?? piece
-  return {
-    text,
-    isQuiet,
-    tries,
-    form: fitting ? layout.form : 'narrow',
-    isCompact: layout.isCompact,
-  }
+  const { text, isQuiet } = fitting ?? piece
+  return { text, isQuiet, form: fitting ? layout.form : 'narrow', isCompact: layout.isCompact }
+}
+
+/** A command is shortened. The name of any other entry is written whole, or left out. */
+function textInTable({ text, whole, short, isQuiet }: CellText, layout: LogLayout): string {
+  const { letters = 0, wide, margin, font } = layout
+  if (letters === 0) return ''
+  if (!isQuiet) return fitText(whole?.text ?? text, letters)
+  const fits = (each: string) => lengthOf(each) * 0.47 * smallFont(font) <= wide - margin + 1
+  return [text, short ?? ''].find(fits) ?? ''
 }
 
 /** The width of small print, such as an index. */
 export function smallWidth(text: string, { font }: LogLayout): number {
   return Math.ceil(text.length * 0.56 * smallFont(font))
+}
+
+/** The width of one character of a command in a table's cell. */
+export function smallLetter({ font }: LogLayout): number {
+  return 0.6 * smallFont(font)
 }
 
 /** The width of one character of a value. */
@@ -191,8 +204,8 @@ function smallFont(font: number): number {
 }
 
 /** The width of all that is no entry. */
-export function widthBeside({ head, values, notes }: LogLayout): number {
-  return head + values + notes
+export function widthBeside({ head, stateColumns, values, notes }: LogLayout): number {
+  return stateColumns.reduce((sum, { width }) => sum + width, head + values + notes)
 }
 
 function heightBeside({ hasFoot, linesAround = 0 }: LogContent, lineHeight: number): number {
@@ -209,7 +222,8 @@ export function lineHeightIn(
 }
 
 /** The size of the words after a log. */
-export function wordsFont({ font, rowHeight }: LogLayout): number {
+export function wordsFont({ font, rowHeight, stateColumns }: LogLayout): number {
+  if (stateColumns.length > 0) return smallFont(font)
   return Math.max(minFont, Math.min(font, Math.floor(rowHeight / 2.3)))
 }
 

@@ -39,8 +39,8 @@ export interface LogsView {
   /** The log of a server that has every committed entry. */
   readonly committed: Log
   readonly commitIndex: number
-  /** The server whose matchIndex and nextIndex are marked if it leads, or null. */
-  readonly marked: ServerId | null
+  /** The server whose matchIndex and nextIndex are marked if it leads, or null. With `followed`, each row has its own leader's. */
+  readonly marked: ServerId | 'followed' | null
   /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
   readonly isLocal: boolean
   /**
@@ -104,7 +104,7 @@ const noLogs: LogsView = {
 
 interface LogsOptions extends Partial<Pick<LogsView, 'isLocal'>> {
   /** Whose matchIndex and nextIndex are marked: true for the leader of the highest term. */
-  readonly showsProgress?: boolean | ServerId
+  readonly showsProgress?: boolean | ServerId | 'followed'
   /** The only server that has a row. */
   readonly only?: ServerId | undefined
   /** Whether some of the indexes that all logs have compacted keep their columns. */
@@ -127,8 +127,8 @@ export function logsView(
     if (lastIndex(log) > 0) base = Math.min(base, snapshot?.lastIncludedIndex ?? log.baseIndex)
   }
   const marked = showsProgress === true ? leaderOf(world) : showsProgress || null
-  for (const { nextIndex } of Object.values(progressOf(world, marked)))
-    end = Math.max(end, nextIndex)
+  for (const id of serversOf(world))
+    end = Math.max(end, progressOf(world, markedLeader(world, marked, id))[id]?.nextIndex ?? 0)
   const reference = referenceOf === null ? undefined : world.servers[referenceOf]
   return {
     servers: only === undefined ? serversOf(world) : [only],
@@ -142,6 +142,19 @@ export function logsView(
     start: base === Infinity ? 1 : Math.max(1, keepsCompacted ? base - snapshotColumns + 1 : base),
     end,
   }
+}
+
+/** The leader whose marks a server's row has. A server that follows nobody has those of the newest leader. */
+export function markedLeader(
+  world: World,
+  marked: LogsView['marked'],
+  id: ServerId,
+): ServerId | null {
+  if (marked !== 'followed') return marked
+  const role = world.servers[id]?.server?.raft.role
+  if (role?.type === 'leader') return null
+  const followed = role?.type === 'follower' ? role.leaderId : null
+  return id in progressOf(world, followed) ? followed : leaderOf(world)
 }
 
 /** `leader` is the one whose matchIndex and nextIndex are wanted, by default that of the highest term. */

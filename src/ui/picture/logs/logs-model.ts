@@ -3,8 +3,7 @@ import type { Count } from '../../parts/server/Seats'
 import type { DrawnRole } from '../../parts/server/server-view'
 import type { LogCellProps } from './LogCell'
 import type { LogValuesProps } from './LogState'
-import type { Folds } from './log-folds'
-import type { CellText, LogContent, LogLayout } from './log-layout'
+import type { CellText, LogContent, LogLayout, StateColumn } from './log-layout'
 
 /**
  * All that `LogTable` draws. `worldLogs` makes it from a world, and `traceLogs` from a step of a trace. Null means that a
@@ -24,17 +23,12 @@ export interface LogsModel {
   readonly stepIndex?: number | undefined
   /** The index whose command is the last to give way. */
   readonly lookedAt?: number | null
-  /** Before this index, a column of no-ops and sessions is thin, unless it is looked at. */
-  readonly thinBefore?: number
-  readonly folds?: Folds
-  /** A slide's logs show every entry if they can. */
+  /** A slide's logs show every entry if they can, and its cells differ in width. */
   readonly isSlide?: boolean
   /** Whether the table is only as wide as it has to be, and stands in the middle. */
   readonly isCentred?: boolean
   /** Whether a click on a name selects its server. */
   readonly hasNameButtons?: boolean
-  /** The leader whose matchIndex and nextIndex are marked. */
-  readonly leader?: string | null
   /** A whole log, whose terms colour the strip. With it, `start` also stands for the compacted indexes. */
   readonly reference?: Log
   /** The indexes that the ghosts had, and the title of the column of notes. */
@@ -55,6 +49,9 @@ export interface RowModel {
   /** The accessible name and the tooltip of its name. */
   readonly label: string
   readonly title: string
+  readonly state?: RowState | undefined
+  /** The leader whose matchIndex and nextIndex are marked. */
+  readonly leader?: string | null
   readonly matchIndex?: number | null
   readonly nextIndex?: number | null
   readonly aside?: Aside | null
@@ -69,7 +66,17 @@ export interface RowModel {
   readonly cellOf: (piece: Piece, width: number, layout: LogLayout) => Partial<LogCellProps>
 }
 
-/** What a row says after its log, the most important first. */
+/** The columns before a server's log. Null means that it has no such value. */
+export interface RowState {
+  readonly role: string
+  readonly term: number
+  readonly vote: string | null
+  readonly commit: number | null
+  /** Those that the current step has changed. */
+  readonly changed: readonly StateColumn['name'][]
+}
+
+/** What a row says of its server, the most important first. */
 export interface RowWords {
   readonly counts: readonly Count[]
   readonly phrases: readonly Phrase[]
@@ -82,10 +89,9 @@ export interface Phrase {
   readonly tone?: 'bad' | 'wait' | 'strong'
 }
 
-/** A column of the grid: the indexes that it stands for, or a sign that some are left out. */
+/** A column of the grid: one index, or a sign that some are left out. */
 export type Column =
-  | { readonly type: 'entries'; readonly first: number; readonly last: number }
-  | { readonly type: 'fold' | 'gap' | 'more' }
+  { readonly type: 'entries'; readonly index: number } | { readonly type: 'fold' | 'gap' | 'more' }
 
 /** What a row has in one or more columns. */
 export interface Piece extends CellText {
@@ -93,7 +99,7 @@ export interface Piece extends CellText {
   /** Its first column among those in view, and how many it covers. */
   readonly place: number
   readonly span: number
-  /** Its indexes, also those out of view. For a gap and for `more`, the last index before it. */
+  /** Its indexes, of which only a snapshot has several. For a gap and for `more`, the last index before it. */
   readonly first: number
   readonly last: number
   /** Whether the current step is about it. */

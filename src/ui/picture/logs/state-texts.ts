@@ -13,7 +13,7 @@ import {
 import type { Server } from '../../../core/server/server'
 import { halvesOf, logOf, placedOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { fitText, lengthOf } from './log-texts'
+import { commandText, fitText, lengthOf, maxWholeLength } from './log-texts'
 
 /** The column of values has room for the words that say why there are none. */
 export const minValuesLength = 5
@@ -95,6 +95,16 @@ export function textLengths(
     valuesLength: hasValues ? Math.min(valuesRoom, Math.max(minValuesLength, longest(values))) : 0,
     votersLength: hasVoters ? Math.max(7, longest(slots.flatMap(voterTexts))) : 0,
   }
+}
+
+/** The length of the longest command among the newest entries, or 0 if these are all no-ops. */
+export function commandLength(world: World | null): number {
+  const logs = Object.values(world?.servers ?? {}).map(logOf)
+  const newest = logs.flatMap((log) => tailOf(log, lastIndex(log)))
+  const named = [...new Set(newest)].filter(({ type }) => type !== 'noop')
+  const commands = named.filter((entry) => operationIn(entry) !== null).map(commandText)
+  if (named.length === 0) return 0
+  return Math.min(maxWholeLength, Math.max('x=1'.length, longest(commands)))
 }
 
 /** The room for one whole value, and for the mark that stands for the others. */

@@ -4,11 +4,9 @@ import { useRowParts } from './use-row-parts'
 
 const chips = { Chip: EndFaultChip, Summary: EndFaultMenu }
 
-interface RowsProps {
-  readonly showsCommitIndex?: boolean
-}
-
-/** The rows of the sandbox: each server's log and words, with the faults above them and the clients below. */
-export function Rows({ showsCommitIndex = false }: RowsProps) {
-  return <LogGrid told={useRowParts(chips, { showsCommitIndex })} />
+/** The table of the sandbox: each server's state and log, with the faults above them and the clients below. */
+export function Rows() {
+  const told = useRowParts(chips)
+  // The table has a column for roles, so it keeps its logs while they are empty.
+  return <LogGrid told={{ ...told, roleOf: undefined }} />
 }

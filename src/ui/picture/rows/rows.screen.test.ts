@@ -1,30 +1,22 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { all, attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
+import { attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { Logs } from '../logs/world/Logs'
 import { inSandbox, openPicture, threeInStep } from '../testing/pictures'
 import { Rows } from './Rows'
 
 const openRows = (scenario: string) => openPicture(scenario, inSandbox(createElement(Rows)))
 
-describe('rows without entries', () => {
-  const election = 'cluster S1 S2 S3 S4\nready\ncrash S4\ntimeout S1\ndeliver RV S1>S2\n'
-  const roles = 'td [data-shape]'
-
-  it('show roles, timers and votes in the place of logs', async () => {
-    await openRows(election)
-    await seesTexts(roles, ['candidate', 'follower', 'follower', 'crashed'])
-    expect(attributesOf('[data-timer]', 'data-timer')).toEqual(['S1', 'S2', 'S3'])
-    expect(textsOf('[data-words]')).toEqual(['1 of 4 votes', 'voted for S1', '', ''])
-    expect(textsOf('thead tr')).toEqual(['server role notes'])
-  })
-
-  it('give way to logs at the first entry', async () => {
-    await openRows(`${election}settle\nput A x=1 @S1`)
-    await seesTexts('td[data-entry]', ['term 1 x=1'])
-    expect(all(`${roles}, [data-timer]`)).toEqual([])
-  })
+it('the table has its columns before the first entry', async () => {
+  await openRows('cluster S1 S2 S3 S4\nready\ncrash S4\ntimeout S1\ndeliver RV S1>S2\n')
+  await seesTexts('tbody tr', [
+    'S1 candidate 1 S1 0 1 of 4 votes',
+    'S2 follower 1 S1 0 voted for S1',
+    'S3 follower 0 – 0',
+    'S4 crashed 0 – –',
+  ])
+  expect(textsOf('thead tr')).toEqual(['server role term vote commit 1 2 notes'])
 })
 
 it.each([
@@ -60,19 +52,14 @@ describe('the fold', () => {
   it.each([
     ['commands', long, 60],
     ['bare terms', threeInStep.replaceAll('1:x~1 commit=1', `${'1,'.repeat(99)}1 commit=100`), 100],
-  ])('stands for older %s, and clicks open it, and then page back', async (_, scenario, end) => {
+  ])('stands for older %s, and a click pages back', async (_, scenario, end) => {
     const { user } = await openRows(scenario)
     const fold = await one('[data-fold]')
     const [first = 0, ...later] = indexesOf('S1')
     expect(later.at(-1)).toBe(end)
     expect(textsOf('thead td')).toEqual([`1–${first - 1}`])
-    expect(all('[data-form=narrow]')).toEqual([])
     await user.click(fold)
-    await becomes(() => indexesOf('S1').includes(first - 1), true)
-    const [opened = 0, ...newer] = indexesOf('S1')
-    expect(newer.at(-1)).toBe(end)
-    await user.click(await one('[data-fold]'))
-    await becomes(() => indexesOf('S1').at(-1), opened - 1)
+    await becomes(() => indexesOf('S1').at(-1), first - 1)
   })
 
   it('counts the newer entries once it is open, and a click on the count scrolls on', async () => {
@@ -94,8 +81,14 @@ describe('the fold', () => {
       return parseFloat(font)
     }
     const short = await fontAfter(threeInStep.replaceAll('x~1', 'x~10'))
-    expect(short).toBeGreaterThan(1)
+    expect(short).toBeGreaterThan(0.75)
     expect(await fontAfter(long)).toBe(short)
+  })
+
+  it('moves the words below the role', async () => {
+    await openRows(`${long}put A x=1 @S1`)
+    await seesTexts('[data-field=role] [data-words=S1]', ['1 of 3 copies'])
+    expect(attributesOf('[data-words=S1] [data-seats]', 'data-seats')).toEqual(['1/2'])
   })
 
   it('never hides the step’s entry', async () => {

@@ -25,12 +25,11 @@ const maxLessonLines = 4
 interface RowOptions {
   /** Without logs, or without entries, the rows show roles. */
   readonly hasLogs?: boolean
-  readonly showsCommitIndex?: boolean
 }
 
 /** What the rows tell of the shown moment, besides their logs. */
 export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowParts {
-  const { hasLogs = true, showsCommitIndex = false } = options
+  const { hasLogs = true } = options
   const { clusterStore } = useStores()
   const spec = usePicture()
   const step = useContext(StepContext)
@@ -38,9 +37,7 @@ export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowPar
   const words = useDataStore(clusterStore, ({ world, lost }) =>
     Object.fromEntries(
       serversOf(world).flatMap((id) =>
-        world === null
-          ? []
-          : [[id, serverWords(id, { world, spec, step, lost, showsCommitIndex })]],
+        world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
       ),
     ),
   )

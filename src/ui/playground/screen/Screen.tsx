@@ -20,7 +20,6 @@ import { Tools } from '../sandbox/Tools'
 import { DemoLesson, LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
 import { DebugColumn, useHasDebugColumn } from './DebugColumn'
-import { debuggerTabs } from './panel-parts'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
 import { ScreenTitle } from './ScreenTitle'
@@ -101,7 +100,7 @@ function Parts() {
         {view !== 'compare' && (
           <div className={styles.logs}>
             <Region name="The logs">
-              <Rows showsCommitIndex={debuggerTabs.some(({ id }) => id === panel)} />
+              <Rows />
             </Region>
           </div>
         )}

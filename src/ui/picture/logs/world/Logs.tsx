@@ -1,7 +1,7 @@
 import type { KeyboardEvent, ReactNode } from 'react'
 
 import { lastIndex, logIndex, type ServerId } from '../../../../core/raft/index'
-import { select } from '../../../../playground/store/selection-store'
+import { select, type Selection } from '../../../../playground/store/selection-store'
 import type { World } from '../../../../core/world/world'
 import { usePicture } from '../../../parts/picture-context'
 import { hasModifier, keyOf } from '../../../parts/pressed-key'
@@ -58,7 +58,7 @@ export function Logs(props: LogsProps) {
     only,
     showsProgress: isSlide
       ? parts.has('indexes')
-      : selection?.type === 'server' && selection.server,
+      : (selectedLeader(world, selection) ?? 'followed'),
     isLocal: isSlide,
     keepsCompacted: parts.has('snapshot'),
   })
@@ -83,6 +83,12 @@ export function Logs(props: LogsProps) {
       data-loading={before === undefined}
     />
   )
+}
+
+function selectedLeader(world: World | null, selection: Selection | null): ServerId | null {
+  if (selection?.type !== 'server') return null
+  const role = world?.servers[selection.server]?.server?.raft.role
+  return role?.type === 'leader' ? selection.server : null
 }
 
 /** Moves the selected entry. */

@@ -76,8 +76,7 @@ export function selectionWords(
     return { name: `${server}, index ${selection.index}`, text }
   }
   const row = rowView(world, server)
-  const marks = row.role === 'leader' ? '; ● matchIndex, ▲ nextIndex' : ''
-  const text = `${count(lastIndex(row.log), 'entry', 'entries')}, ${progressText(row)}${marks}`
+  const text = `${count(lastIndex(row.log), 'entry', 'entries')}, ${progressText(row)}`
   return { name: server, text }
 }
 

@@ -65,15 +65,6 @@ describe('what has changed', () => {
     expect(logChange(was, is, serverId('S1')).gone?.first).toBe(3)
   })
 
-  it('has the tries of a command in one cell, unless a lesson’s commands wrote them', async () => {
-    const tries = ['a', 'b', 'c'].map((name) => `put c1.${name} y=1 @S1 seq=1`).join('; ')
-    const world = await after(`${repaired}; part S1|S2,S3; ${tries}; settle`)
-    const runs = (spec: object) =>
-      rowsOf(world, null, logsView(world), { ...usualSpec, ...spec }, 3)[0]?.runs.length
-    const specs = [{}, { kind: 'recordedLesson' }, { kind: 'writtenLesson' }]
-    expect(specs.map(runs)).toEqual([1, 1, 0])
-  })
-
   it('has no ghost of entries that went into a snapshot', async () => {
     const [was, is] = [await after(repaired), await after(`${repaired}; snapshot S3`)]
     expect(logChange(was, is, s3)).toMatchObject({ isSnapshotNew: true, gone: null })
@@ -106,7 +97,7 @@ async function piecesAfter(
 ) {
   const [was, is] = [await after(earlier), await after(`${earlier}; ${step}`)]
   const view = logsView(is)
-  const columns = [1, 2, 3, 4, 5].map((i) => ({ type: 'entries', first: i, last: i }) as const)
+  const columns = [1, 2, 3, 4, 5].map((i) => ({ type: 'entries', index: i }) as const)
   return rowsOf(is, was, view, spec, 3).flatMap((row) =>
     piecesOf(row, columns, [], view, spec)
       .filter(test)
@@ -174,7 +165,7 @@ it('a retry is outlined when it is all that a server catches up on', async () =>
   const committed = `${repaired}; put A y=1 @S1; settle; ${repaired}`
   const missed = `${committed}; part S1,S2|S3; put A.2 y=1 @S1 seq=1; settle; ${repaired}`
   const outlined = await piecesAfter(missed, `heal; ${repaired}`, ({ isNew }) => isNew === true)
-  expect(outlined).toEqual(['S3:3 y=1'])
+  expect(outlined).toEqual(['S3:4 y=1 again'])
 })
 
 it('an entry whose write is unfinished has no ghost', async () => {

@@ -3,9 +3,8 @@ import type { DiskFault } from '../../../../core/server/disk-fault'
 import { lastWriteOf } from '../../../../core/world/last-write'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import type { Overwrites } from '../../../parts/picture-context'
-import { runsOf } from '../log-folds'
-import { firstDifference } from '../log-story'
-import { rowView } from '../log-view'
+import { attemptKey, firstDifference } from '../log-story'
+import { rowView, type RowView } from '../log-view'
 
 /** What has happened to one server's log between two worlds of one branch. */
 export interface LogChange {
@@ -42,8 +41,7 @@ export function logChange(before: World | null, after: World | null, id: ServerI
   const slot = after.servers[id]
   const firstGone = firstDifference(was.log, (slot && tearOf(slot))?.log ?? is.log)
   // The entries before a snapshot's index can't be compared. Earlier tries of a lost command are lost with it.
-  const tries = firstGone === is.log.baseIndex ? runsOf(was.log, [], was.commitIndex + 1) : []
-  const firstTry = tries.find(({ last }) => last >= firstGone)?.first ?? firstGone
+  const firstTry = firstGone === is.log.baseIndex ? firstAttempt(was, firstGone) : firstGone
   const isBusy = after.committed.index - before.committed.index > maxOutlined
   const hasForgotten = (slot?.incarnation ?? 0) > 1 && was.commitIndex === was.snapshotIndex
   const relearned = Math.min(is.commitIndex, before.committed.index)
@@ -56,6 +54,18 @@ export function logChange(before: World | null, after: World | null, id: ServerI
     isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
     gone: firstGone <= lastIndex(was.log) ? { log: was.log, first: firstTry } : null,
   }
+}
+
+/** Where the uncommitted attempts of one command begin that end at this index. */
+function firstAttempt({ log, commitIndex }: RowView, index: number): number {
+  const keyAt = (at: number) => {
+    const entry = entryAt(log, logIndex(at))
+    return entry === undefined ? null : attemptKey(entry)
+  }
+  const key = keyAt(index)
+  let first = index
+  while (key !== null && first - 1 > commitIndex && keyAt(first - 1) === key) first--
+  return first
 }
 
 /** The overwrites that still hold in the last of a run's worlds. One ends when its server crashes, or gets the entries back. */

@@ -5,11 +5,11 @@ import {
   termAt,
   type Entry,
   type Log,
+  type ServerId,
 } from '../../../../core/raft/index'
 import type { ServerSlot, World } from '../../../../core/world/world'
 import { isLesson, showsSerials, type PictureSpec } from '../../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
-import { runsOf, type FoldedLog } from '../log-folds'
 import type { CellText } from '../log-layout'
 import { retriesIn } from '../log-story'
 import {
@@ -21,12 +21,14 @@ import {
   maxWholeLength,
   rangeText,
 } from '../log-texts'
-import { rowView, type LogsView, type RowView } from '../log-view'
+import { markedLeader, rowView, type LogsView, type RowView } from '../log-view'
 import type { Aside, Column, Piece } from '../logs-model'
 import { entryText, isCommand, serialText, snapshotTexts } from './slide-texts'
 
 /** A server's log with all that is drawn on it. */
-export interface Row extends RowView, FoldedLog {
+export interface Row extends RowView {
+  /** The leader whose matchIndex and nextIndex it has. */
+  readonly leader: ServerId | null
   readonly slot: ServerSlot
   /** The server in the world before. Undefined if there is no such world, and null if it did not run then. */
   readonly serverBefore: ServerSlot['server'] | undefined
@@ -39,6 +41,9 @@ export interface Row extends RowView, FoldedLog {
   /** What stands after its last cell, or null. */
   readonly aside: Aside | null
 }
+
+/** How many lost entries are read, so that their number doesn't matter. */
+const maxGhostsRead = 256
 
 /** So many columns fit on every screen. */
 const shortLog = 3
@@ -53,8 +58,9 @@ export function rowsOf(
 ): readonly Row[] {
   return view.servers.flatMap((id) => {
     const slot = world?.servers[id]
-    if (slot === undefined) return []
-    const row = rowView(world, id, view.marked)
+    if (world === null || slot === undefined) return []
+    const leader = markedLeader(world, view.marked, id)
+    const row = rowView(world, id, leader)
     const tear = tearOf(slot)
     const log = tear?.log ?? row.log
     const earlier = spec.overwrites?.[id] ?? null
@@ -62,11 +68,6 @@ export function rowsOf(
     const overwritten = applied && { first: applied.first, last: rowView(earlier, id).lastApplied }
     const latest = logChange(before, world, id)
     const change = applied === null ? latest : { ...latest, gone: applied }
-    const ends = [row.commitIndex, row.snapshotIndex, row.matchIndex ?? 0]
-    const breaks = [...ends.map((index) => index + 1), row.nextIndex ?? 0, tear?.first ?? 0]
-    // A written lesson speaks of single entries, and without sessions each attempt is executed.
-    const folds = spec.kind !== 'writtenLesson' && world?.rules.executeOnce === true
-    const runs = folds ? runsOf(log, breaks).filter(({ first, last }) => last > first) : []
     const torn = tear && { ghosts: [], lines: tear.words }
     const { gone } = change
     const hasOwnColumns =
@@ -77,11 +78,11 @@ export function rowsOf(
     const aside =
       (hasOwnColumns ? null : ghostsOf(change, spec, maxGhosts, overwritten?.last)) ?? torn
     const serverBefore = before === null ? undefined : (before.servers[id]?.server ?? null)
-    return { ...row, log, slot, serverBefore, change, overwritten, tear, runs, lost, aside }
+    return { ...row, log, slot, serverBefore, change, overwritten, tear, leader, lost, aside }
   })
 }
 
-/** One ghost for each command that is gone. If there are too many, those of users are drawn. */
+/** One ghost for each entry that is gone. If there are too many, those of users are drawn. */
 function ghostsOf(
   { gone }: LogChange,
   spec: PictureSpec,
@@ -90,17 +91,17 @@ function ghostsOf(
 ): Aside | null {
   if (gone === null) return null
   const { log, first } = gone
-  const all = runsOf(log, [], first).flatMap((run) => {
-    const entry = entryAt(log, logIndex(run.first))
-    if (entry === undefined) return []
-    const text = run.isMixed ? { text: 'retries', isQuiet: true } : ghostText(entry, spec)
-    const term = spec.parts.has('terms') ? entry.term : null
-    return { ...text, term, times: run.last - run.first + 1 }
-  })
+  const last = lastIndex(log)
+  const read = Math.min(last - first + 1, maxGhostsRead)
+  const all = Array.from({ length: read }, (_, i) => entryAt(log, logIndex(first + i))).flatMap(
+    (entry) => {
+      if (entry === undefined) return []
+      return { ...ghostText(entry, spec), term: spec.parts.has('terms') ? entry.term : null }
+    },
+  )
   const chosen = all.toSorted((a, b) => Number(a.isQuiet) - Number(b.isQuiet)).slice(0, most)
   const ghosts = all.filter((ghost) => chosen.includes(ghost))
-  const last = lastIndex(log)
-  const more = ghosts.reduce((left, { times }) => left - times, last - first + 1)
+  const more = last - first + 1 - ghosts.length
   const indexes = `index ${rangeText(first, last)}`
   if (more > 0)
     return {
@@ -126,7 +127,7 @@ export function ghostIndexes(rows: readonly Row[]): string {
   return ends.length === 0 ? '' : rangeText(Math.min(...ends), Math.max(...ends))
 }
 
-/** The pieces of a row in these columns. A snapshot and a run of retries are one piece each. */
+/** The pieces of a row in these columns. A snapshot is one piece. */
 export function piecesOf(
   row: Row,
   columns: readonly Column[],
@@ -134,7 +135,7 @@ export function piecesOf(
   view: LogsView,
   spec: PictureSpec,
 ): readonly Piece[] {
-  const indexes = columns.flatMap((column) => (column.type === 'entries' ? column.first : []))
+  const indexes = columns.flatMap((column) => (column.type === 'entries' ? column.index : []))
   const hasSessions = row.slot.server?.raft.rules.executeOnce !== false
   const retries = retriesIn(row.log, hasSessions ? indexes : [])
   const pieces: Piece[] = []
@@ -144,46 +145,44 @@ export function piecesOf(
     if (column.type !== 'entries') {
       const last = before?.last ?? 0
       pieces.push({ ...plain, type: column.type, first: last, last })
-    } else if (
-      before !== undefined &&
-      !['fold', 'gap'].includes(before.type) &&
-      column.first <= before.last
-    ) {
+      return
+    }
+    const { index } = column
+    const one = { ...plain, first: index, last: index }
+    if (before?.type === 'snapshot' && index <= before.last) {
       pieces[pieces.length - 1] = { ...before, span: before.span + 1 }
-    } else if (column.first <= row.snapshotIndex) {
+    } else if (index <= row.snapshotIndex) {
       const text = snapshotTexts(row.slot, spec.parts)[0]
       pieces.push({ ...plain, type: 'snapshot', first: 1, last: row.snapshotIndex, text })
-    } else if (column.first > lastIndex(row.log)) {
-      const lost = row.lost && entryAt(row.lost, logIndex(column.first))
-      if (lost) pieces.push({ ...plain, ...column, ...ghostText(lost, spec), type: 'ghost' })
-      else pieces.push({ ...plain, ...column, type: 'empty' })
+    } else if (index > lastIndex(row.log)) {
+      const lost = row.lost && entryAt(row.lost, logIndex(index))
+      if (lost) pieces.push({ ...one, ...ghostText(lost, spec), type: 'ghost' })
+      else pieces.push({ ...one, type: 'empty' })
     } else {
-      const run = row.runs.find(({ first, last }) => first <= column.first && column.first <= last)
-      const { first, last } = run ?? column
-      const retryOf = retries.get(first)
-      const textIn = (room: number, tries: string): CellText => {
-        const text = entryText(slots, { ...row.slot, log: row.log }, first, spec.bareTerm, room)
-        const isAgain = retryOf !== undefined && run === undefined
+      const retryOf = retries.get(index)
+      const entry = entryAt(row.log, logIndex(index))
+      const textIn = (room: number): CellText => {
+        const text = entryText(slots, { ...row.slot, log: row.log }, index, spec.bareTerm, room)
         return {
-          text: run?.isMixed === true ? 'retries' : isAgain ? `${text} again` : text,
-          isQuiet: retryOf !== undefined || !isCommand(entryAt(row.log, logIndex(first))),
-          serial: showsSerials(spec.parts) ? serialText(entryAt(row.log, logIndex(first))) : '',
-          tries: last > first ? tries : '',
+          text: retryOf === undefined ? text : `${text} again`,
+          short: shortText(entry, retryOf !== undefined),
+          isQuiet: retryOf !== undefined || !isCommand(entry),
+          serial: showsSerials(spec.parts) ? serialText(entry) : '',
         }
       }
-      const times = last - first + 1
-      const short = textIn(maxCommandLength, ` ×${times}`)
-      const whole = textIn(
-        maxWholeLength,
-        run?.isMixed === true ? ` ×${times}` : ` (${times} tries)`,
-      )
-      const piece: Piece = { ...plain, ...short, type: 'entry', first, last, retryOf, whole }
+      const whole = textIn(maxWholeLength)
+      const piece: Piece = { ...one, ...textIn(maxCommandLength), type: 'entry', retryOf, whole }
       const isNew =
         isOutlined(piece, row.change, view, spec) && !isRetryInPassing(piece, row, view, spec)
       pieces.push({ ...piece, isNew })
     }
   })
   return pieces
+}
+
+function shortText(entry: Entry | undefined, isRetry: boolean): string | undefined {
+  if (isRetry) return 'retry'
+  return entry?.type === 'configuration' ? 'config' : undefined
 }
 
 /**

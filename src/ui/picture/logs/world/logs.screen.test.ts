@@ -51,11 +51,11 @@ describe('the logs of the playground', () => {
     await openLogs(diverged)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
       [
-        "S1 term 1 x=1 term 3 x=2 term 3 y=3 term 3 y=4 x=2",
-        "S2 term 1 x=1 term 3 x=2 term 3 y=3 x=1",
-        "S3 term 1 x=1 term 2 z=9 x=1",
-        "S4 snapshot 1 term 3 x=2 term 3 y=3 x=2",
-        "S5 term 1 x=1 down",
+        "S1 leader 3 S1 2 1 x=1 3 x=2 3 y=3 3 y=4 x=2",
+        "S2 follower 3 S1 1 1 x=1 3 x=2 3 y=3 x=1",
+        "S3 follower 2 – 1 1 x=1 2 z=9 x=1",
+        "S4 follower 3 S1 2 snap 1 3 x=2 3 y=3 x=2",
+        "S5 crashed 1 – – 1 x=1 down",
       ]
     `)
     expect(attributesOf('tbody th button', 'aria-label')).toMatchInlineSnapshot(`
@@ -133,19 +133,59 @@ describe('the logs of the playground', () => {
     `)
   })
 
-  it('show the indexes of a leader while it is selected', async () => {
-    const app = await openLogs(`${threeInStep}put A x=2 @S1\ndeliver AE S1>S2\ndeliver AER`)
-    expect(all('tbody i[title]')).toEqual([])
+  it('always mark matchIndex and nextIndex, and where each server’s commit index is', async () => {
+    await openLogs(`${threeInStep}put A x=2 @S1\ndeliver AE S1>S2\ndeliver AER`)
+    expect(attributesOf('tbody i[title]', 'title')).toEqual([
+      'matchIndex: S1 knows that S2 has all entries up to 2',
+      'nextIndex: the next entry that S1 sends to S2 is 3',
+      'matchIndex: S1 knows that S3 has all entries up to 1',
+      'nextIndex: the next entry that S1 sends to S3 is 2',
+    ])
+    expect(attributesOf('td:has([data-commit])', 'data-entry')).toEqual(['S1:2', 'S2:1', 'S3:1'])
+  })
+
+  it('give each follower the marks of its own leader, unless a leader is selected', async () => {
+    const app = await openLogs(`cluster S1 S2 S3 S4 S5
+timeout S1
+settle
+put A x=1 @S1
+settle
+part S1,S2|S3,S4,S5
+timeout S4
+settle`)
+    const leaders = () => attributesOf('tbody i[title^=nextIndex]', 'data-row').join(' ')
+    expect(leaders()).toBe('S1 S4 S4')
     await app.press(/^S1, leader/u)
-    await becomes(() => attributesOf('th[data-selected=true]', 'data-head'), ['S1'])
-    expect(attributesOf('tbody i[title]', 'title')).toMatchInlineSnapshot(`
-      [
-        "matchIndex: S1 knows that S2 has all entries up to 2",
-        "nextIndex: the next entry that S1 sends to S2 is 3",
-        "matchIndex: S1 knows that S3 has all entries up to 1",
-        "nextIndex: the next entry that S1 sends to S3 is 2",
-      ]
-    `)
+    await becomes(leaders, 'S1 S1 S1 S1')
+  })
+
+  it('mark the numbers that the current step has changed', async () => {
+    const { cluster, debugStore } = await openLogs(`${threeInStep}crash S1\ntimeout S2\nsettle`)
+    const steps = storyOf(shownBranch(debugStore.getState()).timeline)
+    await cluster.goTo(steps.at(-1)?.event ?? 0)
+    await seesTexts('[data-row=S3] > [data-changed=true]', ['2', 'S2'])
+    expect(all('[data-row=S1] > [data-changed=true]')).toEqual([])
+  })
+
+  it.each([
+    ['twelve entries whole, with their commands', 5, 12, 'x', 848, '12 of 12, as “1 x=1”'],
+    ['seven logs of twelve whole', 7, 12, 'x', 700, '12 of 12, as “1”'],
+    ['the last nine or more of a long log, with commands', 5, 40, 'x', 848, '9 of 40, as “1 x=1”'],
+    ['a long command shortened', 5, 12, 'abcdefghij', 1100, '12 of 12, as “1 abc…”'],
+  ])('show %s', async (_, servers, length, key, width, seen) => {
+    const usual = document.createElement('div').clientWidth
+    onTestFinished(() => setWidth(usual))
+    setWidth(width)
+    const ids = Array.from({ length: servers }, (_each, i) => `S${i + 1}`)
+    const log = Array.from({ length }, () => `1:${key}~1`).join(',')
+    const nodes = ids.map((id) => {
+      const role = id === 'S1' ? 'role=leader' : ''
+      return `node ${id} ${role} term=1 vote=S1 log=${log} commit=${length}`
+    })
+    await openLogs([`cluster ${ids.join(' ')}`, ...nodes, 'ready'].join('\n'))
+    const cells = textsOf('td[data-entry][data-server=S1]')
+    expect(`${cells.length} of ${length}, as “${[...new Set(cells)].join()}”`).toBe(seen)
+    expect(new Set(attributesOf('thead th[data-conflict]', 'style')).size).toBe(1)
   })
 
   it('call a store empty after a delete, although a later entry waits', async () => {
@@ -153,24 +193,9 @@ describe('the logs of the playground', () => {
     expect(textsOf('tbody tr')[0]).toMatch(/y=1 empty$/u)
   })
 
-  it('draw the attempts of one command as one cell, and keep the indexes true', async () => {
-    const attempts = ['b', 'c', 'd'].map((call) => `incr c.${call} n @S1 seq=1`).join('\n')
-    const app = await openLogs(
-      `${threeInStep}incr c.a n @S1\ndeliver AE S1>S2\ncrash S2\nrestart S2\n${attempts}`,
-    )
-    expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
-      [
-        "index 1 2 3–5 notes values",
-        "S1 term 1 x=1 term 1 n+1 (4 tries) x=1",
-        "S2 term 1 x=1 term 1 n+1 not yet applied",
-        "S3 term 1 x=1 x=1",
-      ]
-    `)
-    await app.user.click(await one('#log-S1-2'))
-    const table = await one('table')
-    table.focus()
-    await app.user.keyboard('{ArrowRight}')
-    await becomes(() => rowsOf('td[aria-selected=true]', 'id', 'colspan'), ['log-S1-3 | 2'])
+  it('give each attempt of a command a cell of its own', async () => {
+    await openLogs(`${threeInStep}incr c.a n @S1\nincr c.b n @S1 seq=1\nincr c.c n @S1 seq=1`)
+    expect(textsOf('td[data-entry][data-server=S1]').join()).toBe('1 x=1,1 n+1,1 retry,1 retry')
   })
 
   it('mark what the current step has changed, also after a jump, and nothing before it', async () => {
@@ -180,10 +205,10 @@ describe('the logs of the playground', () => {
     )
     const ghosts = () => textsOf('[data-aside]').filter(Boolean)
     await cluster.goTo(step?.event ?? 0)
-    await becomes(ghosts, ['term 2 z=9 was at index 2'])
+    await becomes(ghosts, ['2 z=9 was at index 2'])
     expect(attributesOf('td:has([data-mark=new])', 'data-entry')).toContain('S3:2')
     await cluster.goTo((step?.from ?? 0) - 1)
-    await becomes(() => textsOf('#log-S3-2'), ['term 2 z=9'])
+    await becomes(() => textsOf('#log-S3-2'), ['2 z=9'])
     expect(ghosts()).toEqual([])
   })
 
@@ -208,10 +233,10 @@ describe('the logs of the playground', () => {
     expect(textsOf('[data-values] [data-new=true]')).toEqual([])
   })
 
-  it('keep their size at a replacement, where the ghost’s note gives way', async () => {
+  it('keep their size at a replacement', async () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
-    setWidth(540)
+    setWidth(640)
     const plain = diverged.replace(' snapshot=1', '')
     const { cluster, debugStore } = await openLogs(`${plain}hb S1\nsettle`)
     const font = () => all('[aria-label=Logs]')[0]?.getAttribute('style')?.split(';')[0]
@@ -219,53 +244,21 @@ describe('the logs of the playground', () => {
       ({ kind }) => kind === 'replacement',
     )
     await cluster.goTo((step?.from ?? 0) - 1)
-    await becomes(() => textsOf('#log-S3-2'), ['term 2 z=9'])
+    await becomes(() => textsOf('#log-S3-2'), ['2 z=9'])
     const before = font()
     await cluster.goTo(step?.event ?? 0)
-    await becomes(() => textsOf('[data-aside=S3] [data-mark=gone]'), ['term 2 z=9'])
+    await becomes(() => textsOf('[data-aside=S3] [data-mark=gone]'), ['2 z=9'])
     expect(font()).toBe(before)
-    expect(textsOf('thead tr')[0]).toContain('was 2')
+    expect(textsOf('[data-aside=S3]')).toEqual([expect.stringContaining('was at index 2')])
   })
-
-  it('fold older commands to make room for a ghost, in half of a laptop’s width', async () => {
-    const usual = document.createElement('div').clientWidth
-    onTestFinished(() => setWidth(usual))
-    setWidth(580)
-    const common = '1:x~1,1:y~2,1:z~3,1:x~4,1:y~5,1:z~6,1:x~7'
-    const { cluster, debugStore } = await openLogs(`cluster S1 S2 S3
-node S1 role=leader term=3 vote=S1 log=${common},3:y~8 commit=8
-node S2 term=3 vote=S1 log=${common},3:y~8 commit=8
-node S3 term=2 log=${common},2:z~9 commit=7
-ready
-hb S1
-settle`)
-    const story = storyOf(shownBranch(debugStore.getState()).timeline)
-    await cluster.goTo(story.find(({ kind }) => kind === 'replacement')?.event ?? 0)
-    await seesTexts('[data-aside=S3] [data-mark=gone]', ['term 2 z=9'])
-    expect(textsOf('td[data-server=S1] b').join(' ')).toBe('z=6 x=7 y=8')
-    expect(textsOf('thead td')).toEqual(['1–5'])
-  })
-
-  it.each([428, 434, 440])(
-    'keep one whole value beside the commands, in %i pixels',
-    async (width) => {
-      const usual = document.createElement('div').clientWidth
-      onTestFinished(() => setWidth(usual))
-      setWidth(width)
-      await openLogs(`cluster S1
-node S1 role=leader term=1 vote=S1 log=${'1:x~10,1:y~20,'.repeat(3)}1:x~10,1:y~20 commit=8
-ready`)
-      expect(textsOf('[data-values=S1]')[0]).toContain('y=20')
-    },
-  )
 
   it('draw a snapshot over the entries that it covers, and a torn record', async () => {
     await openLogs(`${threeInStep}put A x=2 @S1\nsettle\nsnapshot S1\ncrash S2 tear`)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
       [
-        "S1 snapshot 1–2 x=2",
-        "S2 term 1 x=1 term 1 x=2 torn record down",
-        "S3 term 1 x=1 term 1 x=2 x=1",
+        "S1 leader 1 S1 2 snapshot 1–2 x=2",
+        "S2 crashed 1 S1 – 1 x=1 1 x=2 torn record down",
+        "S3 follower 1 S1 1 1 x=1 1 x=2 x=1",
       ]
     `)
     expect(attributesOf('td:has([data-mark=torn])', 'data-entry')).toEqual(['S2:2'])
@@ -274,12 +267,12 @@ ready`)
   it('say which entries a log still has below its snapshot', async () => {
     const kept = threeInStep.replace('ready', 'opt tail=1\nready')
     await openLogs(`${kept}put A x=2 @S1\nsettle\nsnapshot S1`)
-    expect(textsOf('#log-S1-2')).toEqual(['snapshot 1–2 log still has 2'])
+    expect(textsOf('#log-S1-2')).toEqual(['snapshot 1–2 keeps 2'])
   })
 
   it('write a long command and its value whole where there is room', async () => {
     await openLogs(`${threeInStep}put A x=1234567890 @S1\nsettle`)
-    expect(textsOf('#log-S1-2')).toEqual(['term 1 x=1234567890'])
+    expect(textsOf('#log-S1-2')).toEqual(['1 x=1234567890'])
     expect(textsOf('[data-values=S1]')).toEqual(['x=1234567890'])
   })
 
@@ -291,7 +284,9 @@ node S2 term=1 vote=S1 log=${log} commit=100
 node S3 term=1 log=1,1
 ready`)
     const range = () => attributesOf('[role=slider]', 'aria-valuetext')[0]
-    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(`"S3 to 2"`)
+    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(
+      `"S3 follower 1 – 0 to 2"`,
+    )
     const ranges = [range()]
     const slider = await one('[role=slider]')
     slider.focus()
@@ -302,17 +297,17 @@ ready`)
     }
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 82 to 100 of 100",
-        "index 1 to 24 of 100",
-        "index 2 to 25 of 100",
-        "index 26 to 49 of 100",
-        "index 25 to 48 of 100",
+        "index 78 to 101 of 101",
+        "index 1 to 24 of 101",
+        "index 2 to 23 of 101",
+        "index 24 to 45 of 101",
+        "index 23 to 44 of 101",
       ]
     `)
     expect(textsOf('tbody td').filter((text) => /^[+→]/u.test(text))).toMatchInlineSnapshot(`
       [
-        "+52",
-        "+52",
+        "+56",
+        "+56",
       ]
     `)
     await app.press('Follow')
@@ -331,8 +326,10 @@ describe('the index axis', () => {
   it('writes every index of a short log, and numbers its columns as the rows do', async () => {
     await openLogs(diverged)
     expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['1', '2', '3', '4'])
-    expect(attributesOf('thead [aria-colindex]', 'aria-colindex').join(' ')).toBe('1 2 3 4 5')
-    expect(attributesOf('td[data-server=S1]', 'aria-colindex').join(' ')).toBe('2 3 4 5')
+    expect(attributesOf('thead [aria-colindex]', 'aria-colindex').join(' ')).toBe(
+      '1 2 3 4 5 6 7 8 9',
+    )
+    expect(attributesOf('td[data-server=S1]', 'aria-colindex').join(' ')).toBe('6 7 8 9')
     expect(attributesOf('tr', 'aria-rowindex').join(' ')).toBe('1 2 3 4 5 6')
   })
 

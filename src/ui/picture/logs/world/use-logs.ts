@@ -48,7 +48,7 @@ export function drawnParts(world: World): readonly unknown[] {
     return [
       stored,
       [log, snapshot, commitIndex, currentTerm, votedFor, rules, server.lastApplied],
-      [drawnRole(slot), role.type === 'follower' ? null : role.votes],
+      [drawnRole(slot), role.type === 'follower' ? role.leaderId : role.votes],
       progress.flatMap(({ matchIndex, nextIndex }) => [matchIndex, nextIndex]),
     ].flat()
   })

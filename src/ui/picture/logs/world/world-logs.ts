@@ -11,7 +11,6 @@ import { widthOfWords } from '../fit-words'
 import type { LogCellProps } from '../LogCell'
 import { copiesOf, type Copies } from '../copies'
 import { minColumns } from '../log-columns'
-import { foldsOf } from '../log-folds'
 import { fitCell, linesThatFit, smallWidth, type LogContent, type LogLayout } from '../log-layout'
 import { ghostIndexes, piecesOf, rowsOf, type Row } from './log-rows'
 import { firstConflict } from '../log-story'
@@ -33,8 +32,9 @@ import {
   type RowModel,
   type RowWords,
 } from '../logs-model'
+import { rowState } from './row-state'
 import { logContent, notesColumn, snapshotTexts } from './slide-texts'
-import { textLengths } from '../state-texts'
+import { commandLength, textLengths } from '../state-texts'
 
 interface Pictured {
   readonly world: World | null
@@ -58,13 +58,13 @@ interface Pictured {
 
 /** In pixels. Narrower logs have no room for empty columns. */
 const tightWidth = 340
-/** In narrower logs of a run, the entries and the words need the room of the values. */
-const leastWidthForValues = 300
+/** In narrower logs of a run, the entries need the room of the values. */
+const leastWidthForValues = { slide: 300, table: 560 }
 
 /** The logs of a world, with as much detail as there is room for. */
 export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   const { world, before, view, spec, head, isTouch, selected, followed, words } = pictured
-  const rows = rowsOf(world, before, view, spec, room.width < 700 ? 1 : 3)
+  const rows = rowsOf(world, before, view, spec, view.isLocal && room.width >= 700 ? 3 : 1)
   const notes = notesColumn(world, spec.parts)
   const copies = world !== null && spec.parts.has('copies') ? copiesOf(world, spec.look) : null
   const shared = { world, view, spec, copies, disks: disksOf(world) }
@@ -74,16 +74,17 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   // Ghosts take the place of the empty columns. A lesson with little room needs it for its entries.
   const isTight = isLesson(spec) && room.width < tightWidth
   const least = isTight || rows.some(({ aside }) => aside !== null) ? 1 : minColumns
-  const folds = foldsOf(rows)
-  const leastEnd = folds.indexOf(folds.columnOf(view.start) + least - 1)
+  const leastEnd = view.start + least - 1
   const sides = sidesOfRows(world, view, spec)
   const content = logContent(world, view, spec, head, room.width < 700 ? 11 : 16)
-  const hasValues = spec.kind !== 'run' || room.width >= leastWidthForValues
+  const leastWidth = leastWidthForValues[view.isLocal ? 'slide' : 'table']
+  const hasValues = spec.kind !== 'run' || room.width >= leastWidth
   const lines = pictured.linesAround?.(room) ?? 0
   const model: LogsModel = {
     rows: rows.map((row, i) => ({
       ...rowModel({ ...shared, row }),
       ...sides[i],
+      state: view.isLocal ? undefined : rowState(row.slot, before?.servers[row.id]),
       aside: row.aside,
       words: words?.[row.id],
       notes: notes.linesOf(row.slot),
@@ -91,7 +92,8 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
     content: {
       ...content,
       valuesLength: hasValues ? content.valuesLength : 0,
-      wordsWidth: wordsWidthOf(pictured, room),
+      wordsWidth: view.isLocal ? wordsWidthOf(pictured, room) : 0,
+      commandLength: view.isLocal ? 0 : commandLength(world),
       // A slide can't grow, so its lines give way to the rows.
       linesAround: view.isLocal ? Math.min(lines, linesThatFit(content, room.height)) : lines,
     },
@@ -99,15 +101,11 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
     end: Math.max(leastEnd, view.end, ...rows.map(({ log, lost }) => lastIndex(lost ?? log))),
     conflict: first === null ? null : { first, newest },
     lookedAt: spec.look?.type === 'entry' ? spec.look.index : (selected ?? followed ?? null),
-    // A written lesson may speak of any entry. Where logs differ, the terms of all entries matter.
-    thinBefore: spec.kind === 'writtenLesson' ? 0 : (first ?? Infinity),
-    folds,
     isSlide: view.isLocal,
     isCentred: view.isLocal && !spec.parts.has('ring'),
     stepIndex: followed,
     // A row is too low for a finger. So on a touch screen the disc selects the server.
     hasNameButtons: !isTouch || !spec.parts.has('ring'),
-    leader: view.marked,
     reference: view.reference,
     ghostIndexes: ghostIndexes(rows),
     notesTitle: notes.title,
@@ -116,7 +114,7 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
   return pictured.isBare === true ? withoutLogs(model) : model
 }
 
-/** A run keeps the same room for words at every step. A written lesson gives its logs what its words don't need. */
+/** A demo keeps the same room for words at every step. A written lesson gives its logs what its words don't need. */
 function wordsWidthOf({ words, spec }: Pictured, { width }: Size): number {
   if (words === undefined) return 0
   const usual = Math.round(Math.max(106, 0.29 * width))
@@ -154,7 +152,7 @@ interface RowContext extends Pick<Pictured, 'world' | 'view' | 'spec'> {
 
 function rowModel(context: RowContext): RowModel {
   const { row, world, view, spec } = context
-  const { id, slot, matchIndex, nextIndex } = row
+  const { id, slot, leader, matchIndex, nextIndex } = row
   const { parts } = spec
   const hasRole = parts.has('roles') || row.status === 'down'
   const title = parts.has('commit') ? progressText(row) : ''
@@ -169,6 +167,7 @@ function rowModel(context: RowContext): RowModel {
     lastIndex: lastIndex(row.log),
     label: words.filter(Boolean).join(', '),
     title,
+    leader,
     matchIndex,
     nextIndex,
     values: { slot, before: row.serverBefore },
@@ -187,7 +186,7 @@ function pieceProps(context: CellContext, piece: Piece): Partial<LogCellProps> {
   if (piece.type === 'entry') return entryProps(context, piece)
   if (piece.type === 'snapshot') return snapshotProps(context)
   if (piece.type !== 'ghost') return {}
-  const label = `${id}, index ${rangeText(piece.first, piece.last)}, no entry, lost ${piece.text}`
+  const label = `${id}, index ${piece.first}, no entry, lost ${piece.text}`
   return {
     ...textProps(context, piece, lost && termAt(lost, logIndex(piece.first))),
     mark: 'gone',
@@ -222,7 +221,7 @@ function snapshotProps({ row, spec, width, layout }: CellContext): Partial<LogCe
   const values = hasValues ? `, ${holds}` : ''
   return {
     state: 'snapshot',
-    text: fitting([saysKept ? `${title} ${holds}` : title, ...shorter, 'snapshot']) || '…',
+    text: fitting([saysKept ? `${title} ${holds}` : title, ...shorter, 'snapshot', 'snap']) || '…',
     subtitle: saysKept ? fitting(keptTexts, boldScale) : fitting([holds]),
     mark: row.change.isSnapshotNew ? 'new' : undefined,
     label: `${label}${values}${kept > 0 ? `; the log keeps index ${log.baseIndex + 1} on` : ''}`,
@@ -273,22 +272,19 @@ const spoken = {
 
 function labelOf(context: CellContext, piece: Piece, entry: Entry, cell: Cell): string {
   const { row, view, spec } = context
-  const { first, last, retryOf } = piece
-  const times = last - first + 1
-  const isMixed = row.runs.some((run) => run.first === first && run.isMixed)
+  const { first: index, retryOf } = piece
   const state =
     view.isLocal && cell.state === 'stored' ? 'not known to be committed' : spoken[cell.state]
   const words = [
-    `${row.id}, index ${rangeText(first, last)}`,
+    `${row.id}, index ${index}`,
     spec.parts.has('terms') && `term ${entry.term}`,
-    isMixed ? `${times} retries` : describeEntry(entry),
-    times > 1 && !isMixed && `sent ${times} times`,
-    isOverwritten(row, last)
+    describeEntry(entry),
+    isOverwritten(row, index)
       ? `${row.id} has applied another entry here`
       : spec.parts.has('commit') && state,
     spec.parts.has('commit') && cell.seal === 'unknown' && `${row.id} does not know yet`,
     cell.differs && 'differs from the leader',
-    retryOf !== undefined && !isMixed && `a retry of index ${retryOf}`,
+    retryOf !== undefined && `a retry of index ${retryOf}`,
   ]
   return words.filter(Boolean).join(', ')
 }

@@ -1,7 +1,7 @@
 import type { PicturePart } from '../../../../runtime/scenario/language/picture-parts'
 import { partitionOf } from '../../../../core/world/partition'
 import type { World } from '../../../../core/world/world'
-import { cellOf, logsView, rowView, type LogsView } from '../../logs/log-view'
+import { cellOf, logsView, markedLeader, rowView, type LogsView } from '../../logs/log-view'
 import { MarkGlyph, type MarkKind } from '../../../parts/server/MarkGlyph'
 import { usePicture, type Parts } from '../../../parts/picture-context'
 import { leaseLeft } from '../../../parts/server/server-view'
@@ -62,7 +62,7 @@ const lastColumns = 16
 export function marksIn(world: World, view: LogsView, hasLease = false): ReadonlySet<MarkKind> {
   const marks = new Set<MarkKind>()
   for (const id of view.servers) {
-    const row = rowView(world, id, view.marked)
+    const row = rowView(world, id, markedLeader(world, view.marked, id))
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
     const slot = world.servers[id]
     if (hasLease && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')

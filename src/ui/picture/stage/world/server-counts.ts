@@ -67,7 +67,7 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   const tally = tallyOf(slot, voters)
   if (tally === '') return null
   const text = isWin ? `won with ${tally} votes` : `${tally} votes`
-  return countOf(currentConfiguration(raft), votersFor(slot, voters), () => text)
+  return countOf(currentConfiguration(raft), votersFor(slot, voters), 'votes', () => text)
 }
 
 /** The voters that have confirmed the leader for the step's read, or in a lesson for the oldest read. */
@@ -86,6 +86,7 @@ function confirmationsAt(world: World, { id, server }: ServerSlot, step: Step): 
   return countOf(
     currentConfiguration(server.raft),
     (voter) => voter === id || (role.progress[voter]?.ackedRound ?? 0) >= round,
+    'confirm',
     (counted) => `${counted} confirm ${what}`,
   )
 }
@@ -124,10 +125,11 @@ export function copiesKnownTo(
   )
   const copies = knowsAll ? 'copies' : 'confirmed'
   const what = isOnlyOpenEntry ? copies : `confirm index ${decisive}`
-  if (!mustWait) return countOf(configuration, isCounted, (counted) => `${counted} ${what}`)
+  if (!mustWait) return countOf(configuration, isCounted, copies, (counted) => `${counted} ${what}`)
   const count = countOf(
     configuration,
     isCounted,
+    'but old',
     (counted) => `${counted} ${copies}, but of an old term`,
   )
   // The numbers alone would say that a majority is enough.

@@ -20,7 +20,6 @@ export interface Told {
   readonly spec: PictureSpec
   readonly step: Step
   readonly lost?: readonly LostMessage[]
-  readonly showsCommitIndex?: boolean
 }
 
 /** All that a server's row says after its log, the most important first. What its disc says is not said again. */
@@ -36,7 +35,6 @@ export function serverWords(id: ServerId, told: Told): RowWords {
     return { counts, phrases: vote === null ? [] : [vote] }
   const change = parts.has('roles') ? serverChanges(step.before, world)[id] : undefined
   const phrases = [
-    told.showsCommitIndex === true && slot.server && `commitIndex ${slot.server.raft.commitIndex}`,
     isRetrySkipped(world, id, step) && {
       text: 'a retry: not executed again',
       short: 'not run again',

@@ -56,9 +56,9 @@ describe('the stage', () => {
     `)
     expect(words()).toMatchInlineSnapshot(`
       [
-        "won with 3 of 5 votes",
+        "votes",
         "refused",
-        "1 of 5 votes",
+        "votes",
         "",
         "",
       ]

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 
-import { logIndex } from '../../../../core/raft/index'
 import { s1 } from '../../../../core/server/testing/servers'
 import { lessonOf } from '../../../../playground/sharing/lesson/run-lesson'
 import { scenarioLink } from '../../../../playground/sharing/scenario-link'
@@ -320,13 +319,6 @@ put A x=1 @S1
 deliver AE S1>S2
 complete S2`)
     await seesTexts('[data-words=S1]', ['1 of 5 confirmed not on its own disk yet'])
-  })
-
-  it('draws the no-op thin, until it is selected', async () => {
-    const { viewStore } = await openInDetail(lostCopy)
-    await seesTexts('td[data-entry][data-server=S1]', ['', 'term 1 x=1'])
-    viewStore.setState({ selection: { type: 'entry', server: s1, index: logIndex(1) } })
-    await seesTexts('td[data-entry][data-server=S1]', ['term 1 no-op', 'term 1 x=1'])
   })
 })
 
