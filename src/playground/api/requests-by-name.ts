@@ -129,7 +129,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   setDisk(disk: Field<'setDisk', 'disk'>): Promise<Answer>
   /** Completes the server's waiting disk write, after `setDisk('hand')`. Only while time is paused. */
   complete(server: string): Promise<Answer>
-  /** Deletes the cluster and creates one with 1 to 9 servers. */
+  /** Deletes the cluster and creates one with 1 to 9 servers. It has the options and rules that you have set, and none from a scenario or an opened run. */
   newCluster(servers: number): Promise<Answer>
 }
 

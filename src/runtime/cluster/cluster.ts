@@ -100,6 +100,11 @@ export interface Cluster {
    * deleted, unless they belong to another `branch` than this run: then they stay among `branchDisks`.
    */
   makeOwn(branch?: string): Promise<void>
+  /**
+   * Says that the user has made this request, which the cluster has taken, so that `newCluster` keeps it. Missing if
+   * the cluster can't begin a new one.
+   */
+  readonly keepChoice?: (choice: Choice) => void
   /** Missing if the disks are in memory. */
   readonly branchDisks?: BranchDisks | undefined
   /**
@@ -117,3 +122,6 @@ export interface Cluster {
   verify(): Promise<Audit>
   close(): Promise<void>
 }
+
+/** A request that changes options or a rule. */
+export type Choice = Extract<Request, { readonly type: 'setOptions' | 'setRule' }>

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 
 import { lastIndex } from '../../../core/raft/index'
 import { openLiveDisks } from '../../../runtime/cluster/reload/live-disks'
+import { defaultSettings, type ClusterSettings } from '../../../runtime/cluster/reload/settings'
 import { openRealCluster, submit } from '../../../runtime/cluster/testing/real-cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
@@ -12,9 +13,11 @@ import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../t
 
 let name: string
 let latest: Debugger
+let settings: ClusterSettings | null
 
 beforeEach(() => {
   name = `saved-${crypto.randomUUID()}`
+  settings = null
 })
 
 afterEach(() => latest.close())
@@ -22,7 +25,11 @@ afterEach(() => latest.close())
 /** Real servers on the disks that the last page has left. */
 async function openPage(): Promise<SavedTab> {
   const disks = await openLiveDisks(name)
-  latest = openDebugger(openRealCluster({ cluster: name, storage: 'indexedDb', disks }))
+  const stored = {
+    ...(settings !== null && { settings }),
+    saveSettings: (changed: ClusterSettings) => void (settings = changed),
+  }
+  latest = openDebugger(openRealCluster({ cluster: name, storage: 'indexedDb', disks, ...stored }))
   return openSavedTab(latest, name)
 }
 
@@ -197,6 +204,32 @@ it('a new cluster leaves a named branch with its last write', async () => {
   await cluster.request({ type: 'newCluster', servers: 3 })
   expect(await store.read(own)).toContain('the last one')
 })
+
+it.each(['at once', 'after a reload'])(
+  'a new cluster has what the user has set, and nothing of a scenario, %s',
+  async (when) => {
+    const first = await openPage()
+    await write(first.cluster, '1')
+    await first.cluster.request({ type: 'setOptions', options: { maxEntries: 7 } })
+    await pause(first.cluster)
+    await first.cluster.load(await endOf(first.cluster))
+    // A scenario's `opt` lines.
+    await first.cluster.requestLive({ type: 'setOptions', options: { noop: false, flow: false } })
+    await first.cluster.requestLive({ type: 'setRule', rule: 'oneVotePerTerm', isOn: false })
+    await first.cluster.request({ type: 'setOptions', options: { flow: false } })
+    await first.followUser()
+    await first.cluster.requestLive({ type: 'setOptions', options: { backtrack: 'naive' } })
+    await first.cluster.request({ type: 'setRule', rule: 'rememberVote', isOn: false })
+
+    const { cluster } = when === 'at once' ? first : await reload(first)
+    expect((await endOf(cluster)).options).toMatchObject({ noop: false, backtrack: 'naive' })
+    await cluster.request({ type: 'newCluster', servers: 3 })
+    await cluster.caughtUp()
+    const fresh = await endOf(cluster)
+    expect(fresh.options).toEqual({ ...defaultSettings.options, maxEntries: 7, flow: false })
+    expect(fresh.rules).toEqual({ ...defaultSettings.rules, rememberVote: false })
+  },
+)
 
 it('an old future whose recording can’t be stored keeps its disks, and goes on from them', async () => {
   const first = await openPage()

@@ -74,6 +74,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
     makeOwn: (branch) => makeOwn(started(), branch),
+    keepChoice: (choice) => clusterStorage.keepChoice(choice),
     branchDisks: clusterStorage.disks ?? undefined,
     async readRecords(name, first, count) {
       const text = await state?.current.run.recorder.ask((worker) =>

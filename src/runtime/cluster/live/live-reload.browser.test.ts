@@ -223,7 +223,9 @@ it('after two changes of the voters and a reload no invariant is broken', async 
 
 it('a new cluster takes the place of the own one, also from a fork, and comes back', async () => {
   await openNew()
-  await cluster.request({ type: 'setOptions', options: { preVote: false } })
+  const choice = { type: 'setOptions', options: { preVote: false } } as const
+  await cluster.request(choice)
+  cluster.keepChoice?.(choice)
   await put('x', 'of the old cluster')
   await cluster.load(await pausedWorld())
   await cluster.request({ type: 'setOptions', options: { sticky: false } })

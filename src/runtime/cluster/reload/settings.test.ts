@@ -2,7 +2,13 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { allRules, defaultRaftOptions, fromMs } from '../../../core/raft/index'
-import { optionsConflict, readNote, readSettings, clusterFromSettings } from './settings'
+import {
+  optionsConflict,
+  readNote,
+  readSettings,
+  clusterFromSettings,
+  withChoice,
+} from './settings'
 
 const kept = { servers: 5, spares: 0, options: defaultRaftOptions, rules: allRules }
 
@@ -57,6 +63,17 @@ describe('settings that were kept', () => {
       }),
     )
   })
+})
+
+it('a chosen time brings the other running times only if it contradicts the chosen ones', () => {
+  const slow = { electionTimeoutMin: fromMs(1000), electionTimeoutMax: fromMs(2000) }
+  const after = (ms: number) => {
+    const options = { heartbeatInterval: fromMs(ms) }
+    const running = { ...kept.options, ...slow, ...options, noop: false }
+    return withChoice(kept, { type: 'setOptions', options }, running).options
+  }
+  expect(after(40)).toEqual({ ...kept.options, heartbeatInterval: fromMs(40) })
+  expect(after(400)).toEqual({ ...kept.options, ...slow, heartbeatInterval: fromMs(400) })
 })
 
 describe('a note that was kept', () => {

@@ -3,6 +3,7 @@ import * as v from 'valibot'
 import {
   allRules,
   defaultRaftOptions,
+  optionList,
   serverId,
   type RaftOptions,
   type Rules,
@@ -14,15 +15,20 @@ import * as part from '../../../core/world/option-schemas'
 import type { RunHeader } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import { clusterOptions, clusterRules, clusterSettings } from '../../storage/schemas'
+import type { Choice } from '../cluster'
 
-/** The settings that a reload needs besides the databases. */
-export interface ClusterSettings {
+/** The options and rules that the user has chosen. They include none that a scenario or an opened run has brought. */
+export interface Chosen {
+  readonly options: RaftOptions
+  readonly rules: Rules
+}
+
+/** The settings of a new cluster, and of the own one as long as no note describes it. */
+export interface ClusterSettings extends Chosen {
   /** The number of servers in the first configuration. */
   readonly servers: number
   /** The number of servers added since. The logs say which of them are members. */
   readonly spares: number
-  readonly options: RaftOptions
-  readonly rules: Rules
 }
 
 export const defaultSettings: ClusterSettings = {
@@ -86,6 +92,23 @@ export function optionsConflict(options: RaftOptions): string | null {
   return null
 }
 
+/**
+ * Adds a choice to the earlier ones. `running` has the options of the cluster that has taken it. A time that fits that
+ * cluster may contradict the other chosen times, and then all three times are taken from it.
+ */
+export function withChoice(chosen: Chosen, choice: Choice, running: RaftOptions): Chosen {
+  if (choice.type === 'setRule')
+    return { ...chosen, rules: { ...chosen.rules, [choice.rule]: choice.isOn } }
+  const changed = optionList.flatMap(([name]) =>
+    choice.options[name] === undefined ? [] : [[name, choice.options[name]]],
+  )
+  const options: RaftOptions = { ...chosen.options, ...Object.fromEntries(changed) }
+  if (optionsConflict(options) === null) return { ...chosen, options }
+  const { electionTimeoutMin, electionTimeoutMax, heartbeatInterval } = running
+  const times = { electionTimeoutMin, electionTimeoutMax, heartbeatInterval }
+  return { ...chosen, options: { ...options, ...times } }
+}
+
 /** What runs on the page: the name of its databases, and the settings that are not in them. */
 export interface StoredCluster {
   /** The cluster's name, or that name and the run's if the databases began with a run. */
@@ -137,10 +160,6 @@ export function clusterFromImage(
   const first = new Set(header.servers)
   const spares = Object.values(servers).flatMap(({ id }) => (first.has(id) ? [] : [id]))
   return { disks, servers: header.servers, spares, options, rules }
-}
-
-export function settingsOf({ servers, spares, options, rules }: StoredCluster): ClusterSettings {
-  return { servers: servers.length, spares: spares.length, options, rules }
 }
 
 /** The header of a run that begins from the databases. */

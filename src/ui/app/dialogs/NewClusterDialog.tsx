@@ -32,7 +32,7 @@ function NewClusterForm({ onClose }: FormProps) {
       <p className={styles.text}>
         {hasOwnRun(viewStore.getState().route)
           ? 'This begins a new cluster on this page. Your sandbox stays as it is.'
-          : 'This deletes your cluster with its data, unless you have named its branch. Other branches stay. The new one keeps your options and rules.'}
+          : 'This deletes your cluster with its data, unless you have named its branch. Other branches stay. The new one has the options and rules that you have set, and none from a scenario or an opened run.'}
       </p>
       <div className={styles.row}>
         <label htmlFor="new-servers">Servers, 1 to 9</label>
