@@ -10,7 +10,7 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   const { band } = run
   await raft.openWithLeader()
   await raft.put('x', 'mine')
-  await screen.choose('More', 'Options and rules…')
+  await screen.choose('More', 'Settings…')
   await run.showWhatBreaks('A server votes for at most one candidate')
   await expect(band).toContainText('term 1 has two leaders')
   await run.choose('With the rule')

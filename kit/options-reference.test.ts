@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 
 import { optionList, paperOptions, type OptionName, type RaftOption } from '../src/core/raft/index'
 import { scenarioHeader } from '../src/runtime/scenario/run/first-world'
-import { optionWords } from '../src/ui/app/dialogs/option-words'
+import { optionWords } from '../src/ui/app/dialogs/settings/option-words'
 import { ruleGroups, ruleNames, ruleWords } from '../src/core/raft/rule-table'
 
 const page = 'docs/reference/options-and-rules.md'

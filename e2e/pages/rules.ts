@@ -13,7 +13,7 @@ export class RuleRun {
     this.firstCompared = page.getByLabel('First branch').locator(':checked')
   }
 
-  /** In the open dialog of options and rules. */
+  /** In the open dialog of settings. */
   async showWhatBreaks(rule: string): Promise<void> {
     await this.page.getByRole('tab', { name: 'Rules' }).click()
     await this.page.getByRole('link', { name: `Show what breaks without: ${rule}` }).click()

@@ -53,7 +53,7 @@ export class Screen {
     this.halves = page.getByRole('list', { name: 'Joint consensus' }).getByRole('listitem')
     this.logs = page.getByRole('region', { name: 'Logs' })
     this.handOver = page.getByRole('button', { name: /^Make S\d leader: / })
-    this.inProduction = page.getByRole('switch', { name: 'Raft as in production' })
+    this.inProduction = page.getByRole('button', { name: 'Production', exact: true })
     this.infos = page.locator('[data-kind="info"]').getByRole('paragraph')
     this.notices = page.locator('[data-kind="problem"]').getByRole('paragraph')
   }

@@ -11,17 +11,15 @@ export type DialogName =
   | 'disks'
   | 'help'
   | 'http'
-  | 'load'
   | 'members'
-  | 'network'
   | 'newCluster'
-  | 'options'
   | 'real'
   | 'rules'
   | 'settings'
   | 'share'
   | 'sides'
   | 'voters'
+export type SettingsTab = 'options' | 'rules' | 'network' | 'load' | 'storage'
 export type Theme = 'auto' | 'light' | 'dark'
 /** How many of the time bar's sentences a screen reader hears while time runs: one every few seconds, or each. These ids are stored. */
 export type Speech = 'off' | 'milestones' | 'all'
@@ -49,6 +47,8 @@ export interface ViewState {
   /** The open lesson or else their list, the page of the test that a question's run returns to, and the last lesson. */
   readonly lastPages: Readonly<{ learn: Page; exam?: Page; lesson?: Page }>
   readonly dialog: DialogName | null
+  /** The part that the dialog of settings shows. */
+  readonly settingsTab: SettingsTab
   readonly stage: StageView
   /** The branches that are compared; null: the one that is shown and the nearest one. */
   readonly compared: { readonly a: string; readonly b: string } | null
@@ -88,6 +88,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     route: { page: 'sandbox', isPresenting: false },
     lastPages: { learn: { page: 'lessons' } },
     dialog: null,
+    settingsTab: 'options',
     stage: 'ring',
     compared: null,
     comparedAtEnds: [],

@@ -350,7 +350,7 @@ describe('actions on time', () => {
 describe('actions on the page', () => {
   it.each([
     ['share', 'Share, save and open…'],
-    ['options', 'Options and rules…'],
+    ['settings', 'Settings…'],
     ['rules', 'Show what breaks without a rule…'],
     ['voters', 'Change voters…'],
     ['newCluster', 'New cluster…'],

@@ -1,10 +1,4 @@
-import {
-  hasQuorum,
-  isVoter,
-  productionElections,
-  votersOf,
-  type ServerId,
-} from '../../core/raft/index'
+import { hasQuorum, isVoter, votersOf, type ServerId } from '../../core/raft/index'
 import { defaultLinkRule, type LinkRule } from '../../core/server/links'
 import { nextServer } from '../../core/world/new-world'
 import { configurationIn, leaderOf, serversOf } from '../../core/world/queries'
@@ -117,19 +111,6 @@ export const clusterActions = {
     whyNot: whyNoNewServer,
     requests: () => [{ type: 'addServer', as: 'learner' }],
   },
-  production: {
-    label: 'Raft as in production (etcd)',
-    searchLabel: ({ world }) =>
-      `Turn pre-vote and check quorum ${isProduction(world) ? 'off, as in the paper' : 'on, as in production (etcd)'}`,
-    requests: ({ world }) => [
-      {
-        type: 'setOptions',
-        options: isProduction(world)
-          ? { preVote: false, checkQuorum: false, sticky: false }
-          : { ...productionElections, sticky: true },
-      },
-    ],
-  },
   automaticWrites: setDisk('auto', 'automatic'),
   manualWrites: setDisk('hand', 'manual'),
   popOutAll: {
@@ -182,10 +163,6 @@ export function minorityOf(world: World): readonly ServerId[] {
 
 function whyNoOtherVoter(world: World): string | null {
   return votersOf(configurationIn(world)).length < 2 ? 'There is only one voter.' : null
-}
-
-export function isProduction({ options }: World): boolean {
-  return options.preVote && options.checkQuorum
 }
 
 /** A server without new entries takes no snapshot, and keeps its log. What counts is the leader's. */

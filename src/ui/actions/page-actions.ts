@@ -3,6 +3,7 @@ import { pageWithPanel, type DebugTab, type Page } from '../../route'
 import type {
   DialogName,
   Selection,
+  SettingsTab,
   ViewState,
   ViewStore,
 } from '../../playground/store/selection-store'
@@ -59,7 +60,9 @@ export const pageActions = {
     whyNot: ({ showsRun }) => (showsRun ? null : 'This page shows no run to make a lesson from.'),
     run: async (page: Stores) => (await import('./make-lesson')).makeLesson(page),
   },
-  options: opens('Options and rules…', 'options'),
+  settings: opensSettings('Settings…', 'options', 'Settings: presets, options and timing…'),
+  switchRules: opensSettings('Settings: switch rules off…', 'rules'),
+  storage: opensSettings('Settings: storage…', 'storage'),
   rules: opens('Show what breaks without a rule…', 'rules'),
   voters: opens('Change voters…', 'voters'),
   newCluster: opens('New cluster…', 'newCluster'),
@@ -91,6 +94,10 @@ export function showsPanel(label: string, panel: DebugTab) {
 
 export function opens(label: string, dialog: DialogName, searchLabel = label) {
   return { ...shows(label, { dialog }), searchLabel }
+}
+
+export function opensSettings(label: string, settingsTab: SettingsTab, searchLabel = label) {
+  return { ...shows(label, { dialog: 'settings', settingsTab }), searchLabel }
 }
 
 /** Brings a panel to the front, also of the selection. The link of the run that is shown stays in the address. */

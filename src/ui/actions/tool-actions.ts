@@ -4,7 +4,7 @@ import { loadOf } from '../../playground/store/load-store'
 import { useStores, type Stores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import type { Action } from './action'
-import { opens, showPanel, showsPanel } from './page-actions'
+import { opens, opensSettings, showPanel, showsPanel } from './page-actions'
 
 export interface ToolSubject {
   readonly isChaosRunning: boolean
@@ -40,11 +40,10 @@ export const toolActions = {
     run: ({ cluster }) => loadOf(cluster).setRate(0),
   },
   sides: opens('Choose sides…', 'sides', 'Partition: choose sides…'),
-  load: opens('Load…', 'load', 'Load: send many puts…'),
-  network: opens('Delay, loss and copies…', 'network', 'Network: delay, loss and copies…'),
+  load: opensSettings('Load…', 'load', 'Load: send many puts…'),
+  network: opensSettings('Delay, loss and copies…', 'network', 'Network: delay, loss and copies…'),
   disks: opens('Disk faults…', 'disks', 'Disk faults: torn write, lost entries, slow or full…'),
   members: opens('Members…', 'members', 'Members: voters and learners…'),
-  settings: opens('Settings…', 'settings', 'Settings: timeouts, pre-vote, storage…'),
   story: showsPanel('Story', 'story'),
   breakpoints: showsPanel('Breakpoints', 'breakpoints'),
   commands: showsPanel('Commands and their results', 'commands'),

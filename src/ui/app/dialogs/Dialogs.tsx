@@ -17,16 +17,13 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogState>>> = {
   help: lazy(async () => (await import('./HelpDialog')).HelpDialog),
   http: lazy(async () => (await import('../../playground/http/HttpDialog')).HttpDialog),
   newCluster: lazy(async () => (await import('./NewClusterDialog')).NewClusterDialog),
-  options: lazy(async () => (await import('./OptionsDialog')).OptionsDialog),
   real: lazy(async () => (await import('./RealDialog')).RealDialog),
-  rules: lazy(async () => (await import('./RuleDemos')).RuleDemos),
+  rules: lazy(async () => (await import('./settings/RuleDemos')).RuleDemos),
+  settings: lazy(async () => (await import('./settings/SettingsDialog')).SettingsDialog),
   share: lazy(async () => (await import('../sharing/ShareDialog')).ShareDialog),
   voters: lazy(async () => (await import('./VotersDialog')).VotersDialog),
   disks: lazy(async () => (await tools()).DisksDialog),
-  load: lazy(async () => (await tools()).LoadDialog),
   members: lazy(async () => (await tools()).MembersDialog),
-  network: lazy(async () => (await tools()).NetworkDialog),
-  settings: lazy(async () => (await tools()).SettingsDialog),
   sides: lazy(async () => (await tools()).SidesDialog),
 }
 

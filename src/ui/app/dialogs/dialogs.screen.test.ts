@@ -1,13 +1,12 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { paperOptions } from '../../../core/raft/index'
 import { ruleNames } from '../../../core/raft/rule-table'
 import { plainHeader } from '../../../core/world/testing/header'
 import { loadOf } from '../../../playground/store/load-store'
 import { speak } from '../../../playground/store/spoken-store'
 import type { DialogName } from '../../../playground/store/selection-store'
-import { controls, openApp, screen, sees, textOf } from '../testing/open-app'
+import { controls, openApp, screen } from '../testing/open-app'
 import { all, becomes, one, seesTexts, textsOf } from '../testing/read-page'
 import { Dialogs } from './Dialogs'
 
@@ -75,118 +74,7 @@ describe('New cluster', () => {
   })
 })
 
-describe('Options', () => {
-  function valueOf(control: HTMLInputElement): string {
-    if (control.type === 'checkbox') return control.checked ? 'on' : 'off'
-    const unit = control.type === 'number' ? ` ${textOf(control.parentElement as HTMLElement)}` : ''
-    return control.value + unit
-  }
-
-  it('shows each option of the cluster in its group', async () => {
-    await open('options')
-    const rows = all('section h3, section label').map((each) =>
-      each.tagName === 'H3' ? textOf(each) : `${textOf(each)}: ${valueOf(field(textOf(each)))}`,
-    )
-    expect(rows).toEqual([
-      'Elections',
-      'Pre-vote: off',
-      'Check quorum: off',
-      'Leader stickiness: off',
-      'No-op on election: on',
-      'Reads',
-      'Read mode: readIndex',
-      'Safe leases: on',
-      'Follower reads: on',
-      'Replication and flow',
-      'Backtracking: fast',
-      'Flow control: on',
-      'Window: 256 messages',
-      'Window, bytes: 1048576 B',
-      'Batch: 1000000 entries',
-      'Batch, bytes: 262144 B',
-      'Uncommitted entries: 8388608 B',
-      'Snapshots',
-      'Snapshot after: 10000 entries',
-      'Snapshot after, bytes: 1048576 B',
-      'Keep entries: 1000 entries',
-      'Snapshot piece: 65536 characters',
-    ])
-  })
-
-  it('applies a switch, a choice and a number at once, and resets them', async () => {
-    const { user, press, requests } = await open('options')
-    await press('Pre-vote')
-    await becomes(() => field('Pre-vote').checked, true)
-    await user.selectOptions(field('Backtracking'), 'one entry')
-    await user.clear(field('Window'))
-    await user.keyboard('3{Enter}')
-    await user.clear(field('Batch'))
-    await user.keyboard('5')
-    // Leaving a field applies it. An empty field changes nothing.
-    await user.clear(field('Keep entries'))
-    await press('Reset to defaults')
-    const changes = [
-      { preVote: true },
-      { backtrack: 'naive' },
-      { maxInflight: 3 },
-      { maxEntries: 5 },
-      paperOptions,
-    ]
-    expect(requests).toEqual(changes.map((options) => ({ type: 'setOptions', options })))
-  })
-
-  it('says why a value is refused, and leads to the rules by an arrow key', async () => {
-    const { user } = await open('options')
-    await user.clear(field('Window'))
-    await user.keyboard('0{Enter}')
-    await seesTexts('[role=tabpanel] > p:nth-child(2)', [
-      '“options.maxInflight” must be a whole number from 1 to 100000, not 0.',
-    ])
-    all('[role=tab]')[0]?.focus()
-    await user.keyboard('{ArrowRight}')
-    await seesTexts('[role=tab][aria-selected=true]', ['Rules'])
-    await sees('If you turn a rule off')
-  })
-})
-
-describe('Rules', () => {
-  const summary = () => textsOf('[role=tabpanel] > p')[0]?.replace(/^.* broken\. /u, '')
-
-  it('switches rules off, counts them, and switches all on again', async () => {
-    const { user, press, requests } = await open('options')
-    await press('Rules')
-    expect(summary()).toBe(`All ${ruleNames.length} rules are on.`)
-    expect(textsOf('[data-type=rule]')[0]).toEqual(
-      'A server votes for at most one candidate a term §5.2 · Election Safety · Show what breaks',
-    )
-    const [first, second] = all('[role=switch]')
-    await user.click(first as HTMLElement)
-    await becomes(summary, '1 rule is off. All on')
-    await user.click(second as HTMLElement)
-    await becomes(summary, '2 rules are off. All on')
-    expect(textsOf('h3')).toEqual([
-      'Elections 2 of 10 off',
-      'Replication all on',
-      'Durability all on',
-      'Snapshots all on',
-      'Reads all on',
-      'Members all on',
-      'Clients all on',
-    ])
-    expect(textsOf('[data-off=true] label')).toEqual([
-      'A server votes for at most one candidate a term',
-      'A vote is given only to a candidate whose log is at least as up-to-date',
-    ])
-    await press('All on')
-    await seesTexts('[data-off=true]', [])
-    expect(requests).toEqual([
-      { type: 'setRule', rule: 'oneVotePerTerm', isOn: false },
-      { type: 'setRule', rule: 'voteOnlyForUpToDateLog', isOn: false },
-      { type: 'setRule', rule: 'oneVotePerTerm', isOn: true },
-      { type: 'setRule', rule: 'voteOnlyForUpToDateLog', isOn: true },
-    ])
-  })
-
+describe('What breaks without a rule', () => {
   it('leads to the run that shows what breaks without a rule', async () => {
     const { press, viewStore } = await open('rules')
     expect(all('[role=switch]')).toEqual([])

@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest'
 
+import { optionNames } from '../../../core/explain/option-names'
+import { createViewStore } from '../../../playground/store/selection-store'
 import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { keyBindings } from '../../actions/key-bindings'
 import type { ActionState } from '../../actions/subjects'
 import { sampleState, withoutLeader } from '../../actions/testing/sample-state'
+import type { Stores } from '../../parts/stores'
 import { filterActions, paletteActions } from './palette-actions'
 
 const breakpoints: readonly SetBreakpoint[] = [
@@ -167,6 +170,21 @@ describe('what can be done, by name', () => {
 })
 
 describe('every ability and page is found', () => {
+  it.each([
+    ...Object.values(optionNames).map((label) => [label, 'options']),
+    ['production', 'options'],
+    ['switch rules', 'rules'],
+    ['latency', 'network'],
+    ['throughput', 'load'],
+    ['storage', 'storage'],
+  ])('“%s” finds the settings at %s', async (text, tab) => {
+    const viewStore = createViewStore({ settingsTab: tab === 'load' ? 'rules' : 'load' })
+    const found = filterActions(paletteActions(present, []), text)
+    const offer = found.find(({ searchLabel }) => /^(Settings|Network|Load):/u.test(searchLabel))
+    await offer?.run?.({ viewStore } as Stores)
+    expect(viewStore.getState()).toMatchObject({ dialog: 'settings', settingsTab: tab })
+  })
+
   it.each([
     ['partition', 'Partition: choose sides…'],
     ['split', 'Partition: cut off the leader with a minority'],

@@ -1,7 +1,10 @@
+import { optionNames } from '../../../core/explain/option-names'
 import type { actions } from '../../actions/actions'
 
 type Table = typeof actions
 export type SearchWords<Group> = Readonly<Partial<Record<keyof Group, string>>>
+
+const optionLabels = Object.values(optionNames).join(' ').toLowerCase()
 
 /**
  * Other words under which the search finds an action, also for what can be done in the panel or dialog that it opens.
@@ -29,7 +32,9 @@ export const searchWords = {
     viewCompare: 'difference',
     themeDark: 'night colours',
     share: 'link url export import download embed iframe file picture svg shiviz lesson',
-    options: 'pre-vote prevote check quorum lease readindex batch snapshot threshold',
+    settings: `${optionLabels} default figure 2 paper production etcd prevote noop readindex threshold timeouts timer`,
+    switchRules: 'unsafe safety turn on',
+    storage: 'indexeddb database reload',
     rules: 'unsafe bug demo safety invariant',
     voters: 'members joint consensus configuration',
     newCluster: 'reset size number servers nodes 1 2 3 4 5 6 7 8 9 three five seven nine',
@@ -41,11 +46,10 @@ export const searchWords = {
   tool: {
     chaos: 'random faults fuzz nemesis jepsen',
     sides: 'split brain',
-    load: 'traffic throughput benchmark',
-    network: 'latency duplicate slow drop',
+    load: 'settings traffic throughput benchmark',
+    network: 'settings latency duplicate doubled slow dropped',
     disks: 'corrupt tear fsync',
     members: 'membership configuration',
-    settings: 'election heartbeat timer',
     story: 'events steps feed',
     breakpoints: 'debugger stop when',
     commands: 'clients replies',

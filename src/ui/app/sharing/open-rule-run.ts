@@ -9,7 +9,7 @@ import type { Stores } from '../../parts/stores'
 export async function openRuleRun(name: string, { cluster, viewStore }: Stores): Promise<void> {
   const rule = ruleNames.find((each) => each.toLowerCase() === name.toLowerCase())
   if (rule === undefined)
-    throw new RequestError('This link names no rule. “Options and rules” lists all of them.')
+    throw new RequestError('This link names no rule. “Rules” in “Settings” lists all of them.')
   const { run, off, on } = await recordRuleRun(rule)
   stopScenario()
   const { branch, beside } = await cluster.open(run)

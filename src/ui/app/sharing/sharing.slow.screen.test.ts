@@ -527,7 +527,7 @@ describe('a link', () => {
 
   const missing = 'could not be loaded from this site. If you have the file, drop it here.'
   it.each([
-    ['#/run?rule=none', 'This link names no rule. “Options and rules” lists all of them.'],
+    ['#/run?rule=none', 'This link names no rule. “Rules” in “Settings” lists all of them.'],
     [
       '#/run?file=https://example.org/a.raft',
       'A link can only open a file on this site. Download the file and drop it here.',

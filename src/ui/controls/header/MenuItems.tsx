@@ -48,7 +48,7 @@ export function MenuItems({ hasPresent, hasShare, onLeave }: MenuItemsProps) {
       {hasPresent && item(pageActions.present)}
       {hasShare && item(pageActions.share)}
       {item(pageActions.newCluster)}
-      {item(pageActions.options)}
+      {item(pageActions.settings)}
       {item(pageActions.rules)}
       {item(pageActions.search)}
       {item(pageActions.help)}

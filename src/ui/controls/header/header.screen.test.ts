@@ -79,7 +79,7 @@ describe('the menu', () => {
       await press(item, await one('#menu'))
       opened.push(viewStore.getState().dialog)
     }
-    expect(opened.join(' ')).toBe('share newCluster options rules commands help clusters http')
+    expect(opened.join(' ')).toBe('share newCluster settings rules commands help clusters http')
   })
 
   it('sets the theme, the announcements and the shortcuts', async () => {

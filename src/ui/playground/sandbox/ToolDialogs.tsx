@@ -2,7 +2,6 @@ import { useState } from 'react'
 
 import { capital, count } from '../../../core/explain/words'
 import { isJoint, serverId, type ServerId } from '../../../core/raft/index'
-import { defaultLinks, type LinkRule } from '../../../core/server/links'
 import {
   halvesOf,
   membersOf,
@@ -11,12 +10,8 @@ import {
   type Members,
   type Standing,
 } from '../../../core/world/queries'
-import { loadOf, type LoadCounts } from '../../../playground/store/load-store'
-import { ActionButton } from '../../actions/ActionButton'
-import { offerOf, type Action } from '../../actions/action'
 import { clusterActions } from '../../actions/cluster-actions'
 import { pageActions } from '../../actions/page-actions'
-import { toolActions, useToolSubject, type ToolSubject } from '../../actions/tool-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
@@ -26,17 +21,12 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../../picture/logs/log-view'
 import { ClusterButton } from './ClusterButton'
 import { DiskFaults } from './DiskFaults'
-import { RuleDials } from './RuleDials'
-import { SettingsSection } from './SettingsSection'
 import { SideChooser } from './SideChooser'
 
 // The short forms that the menus of the tools lead to.
 
 export const SidesDialog = dialogOf('Choose sides', SideChooser, { isNarrow: true })
-export const LoadDialog = dialogOf('Load', LoadSection, { isNarrow: true })
-export const NetworkDialog = dialogOf('Delay, loss and copies', NetworkSection, { isNarrow: true })
 export const MembersDialog = dialogOf('Members', MembersSection, { isNarrow: true })
-export const SettingsDialog = dialogOf('Settings', SettingsSection, { isNarrow: true })
 export const DisksDialog = dialogOf('Disk faults', DiskForm, { isNarrow: true })
 
 /** Begins with the selected server, if there is one. */
@@ -74,69 +64,6 @@ function DiskForm({ onClose }: FormProps) {
       <DiskFaults slot={slot} perform={performAndShow} />
     </div>
   )
-}
-
-/** The delay, loss and copies of messages, for the links between servers and for those of clients. */
-function NetworkSection() {
-  const { clusterStore } = useStores()
-  const { perform, send, problem } = usePerform()
-  const links = useFrameStore(clusterStore, ({ world }) => world?.links ?? defaultLinks)
-  const set = (type: 'servers' | 'clients') => (rule: LinkRule) =>
-    send({ type: 'link', which: { type }, rule })
-  return (
-    <div className={controls.form}>
-      <h3>Links between servers</h3>
-      <RuleDials rule={links.servers} onChange={set('servers')} />
-      <h3>Links to clients</h3>
-      <RuleDials rule={links.clients} onChange={set('clients')} />
-      <div className={controls.row}>
-        <ClusterButton action={clusterActions.unreliableNetwork} perform={perform} />
-        <ClusterButton action={clusterActions.resetNetwork} perform={perform} />
-      </div>
-      <Problem text={problem} />
-    </div>
-  )
-}
-
-/** Sends many puts to the cluster, so that there is something that could be lost. */
-function LoadSection() {
-  const counts = useFrameStore(loadOf(useStores().cluster).store, (state) => state.counts)
-  const subject = useToolSubject()
-  const { perform, problem } = usePerform()
-  const button = (action: Action<ToolSubject>, isPressed?: boolean) => (
-    <ActionButton
-      className={controls.small}
-      aria-pressed={isPressed}
-      offer={offerOf(action, subject)}
-      perform={perform}
-    />
-  )
-  return (
-    <div className={controls.form}>
-      <p className={controls.say}>Puts go to twenty keys. The load goes on after you close this.</p>
-      <div className={controls.row}>
-        {button(toolActions.lightLoad, subject.loadRate === 2)}
-        {button(toolActions.heavyLoad, subject.loadRate === 10)}
-        {button(toolActions.burst)}
-      </div>
-      <Problem text={problem} />
-      {counts.asked > 0 && (
-        <p>
-          {counts.asked} puts sent: {summary(counts)}
-        </p>
-      )}
-    </div>
-  )
-}
-
-function summary({ asked, done, unknown, refused }: LoadCounts): string {
-  const waiting = asked - done - unknown - refused
-  return [
-    `${done} done`,
-    ...(waiting > 0 ? [`${waiting} waiting`] : []),
-    ...(unknown > 0 ? [`${unknown} unknown`] : []),
-    ...(refused > 0 ? [`${refused} refused`] : []),
-  ].join(', ')
 }
 
 /** The voters, and buttons that change the membership. A single server is promoted or removed in the inspector. */

@@ -166,7 +166,7 @@ describe('a disk', () => {
 describe('options and rules', () => {
   it('are switched in their dialog', async () => {
     await click('More', tools)
-    await click('Options and rules…', tools)
+    await click('Settings…', tools)
     await click('Pre-vote', 'dialog')
     await click('Rules', 'dialog')
     await click('A restarted server remembers its vote', 'dialog')

@@ -1,34 +1,23 @@
 import { Fragment, createElement } from 'react'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
 import { partitionOf } from '../../../core/world/partition'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
-import type { RequestResult } from '../../../runtime/cluster/cluster'
-import { controls, openApp, screen, sees, textOf } from '../../app/testing/open-app'
+import { controls, openApp, screen, sees } from '../../app/testing/open-app'
 import { attributesOf, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
-import {
-  DisksDialog,
-  LoadDialog,
-  MembersDialog,
-  NetworkDialog,
-  SettingsDialog,
-  SidesDialog,
-} from './ToolDialogs'
+import { DisksDialog, MembersDialog, SidesDialog } from './ToolDialogs'
 import { Tools } from './Tools'
 
 const ledByS3 = 'cluster S1 S2 S3 S4 S5\ntimeout S3\nsettle\nput c1.a x=1 @S3\nsettle'
 
-type Form = 'sides' | 'network' | 'members' | 'settings' | 'load' | 'disks'
+type Form = 'sides' | 'members' | 'disks'
 
 const forms = {
   sides: SidesDialog,
-  network: NetworkDialog,
   members: MembersDialog,
-  settings: SettingsDialog,
-  load: LoadDialog,
   disks: DisksDialog,
 }
 
@@ -49,16 +38,10 @@ async function openTools(form: Form | null, start: string | World = ledByS3) {
     await app.press(item, await one('[role=menu]'))
   }
   const world = () => app.clusterStore.getState().world ?? sampleWorld()
-  /** Types a number into the field of a slider. Of several with one label, `place` chooses. */
-  const enter = async (label: string, value: number, place = 0) => {
-    const field = screen.getAllByLabelText(label)[place] ?? document.body
-    await app.user.clear(field)
-    await app.user.type(field, `${value}{Enter}`)
-  }
   const crashed = () =>
     Object.values(world().servers).flatMap(({ id, status }) => (status === 'down' ? [id] : []))
   const sides = () => partitionOf(world()).map((side) => side.join(' '))
-  return { ...app, dialogs, choose, world, enter, crashed, sides }
+  return { ...app, dialogs, choose, world, crashed, sides }
 }
 
 /** Why the button is disabled, or null if it can be pressed. */
@@ -95,12 +78,11 @@ describe('a menu of the tools', () => {
 
   it.each([
     ['Partition', 'Choose sides…', 'sides'],
-    ['Drop', 'Delay, loss and copies…', 'network'],
-    ['More', 'Load…', 'load'],
+    ['Drop', 'Delay, loss and copies…', 'settings'],
+    ['More', 'Load…', 'settings'],
     ['More', 'Disk faults…', 'disks'],
     ['More', 'Members…', 'members'],
     ['More', 'Settings…', 'settings'],
-    ['More', 'Options and rules…', 'options'],
     ['More', 'New cluster…', 'newCluster'],
   ])('%s, %s opens its dialog', async (menu, item, dialog) => {
     const { choose, dialogs } = await openTools(null, sampleWorld())
@@ -221,34 +203,6 @@ describe('partitions', () => {
 })
 
 describe('the network', () => {
-  it.each([
-    ['Doubled', 30, 0, 'servers', { duplicatePercent: 30 }],
-    ['Delay to', 90, 0, 'servers', { delayMaxMs: 90 }],
-    ['Delay from', 90, 0, 'servers', { delayMinMs: 90, delayMaxMs: 90 }],
-    ['Dropped', 35, 0, 'servers', { lossPercent: 35 }],
-    ['Dropped', 40, 1, 'clients', { lossPercent: 40 }],
-    ['Delay from', 1, 1, 'clients', { delayMinMs: 1 }],
-    ['Delay to', 1, 1, 'clients', { delayMinMs: 1, delayMaxMs: 1 }],
-  ])('%s %i in field %i changes the links of %s', async (label, value, place, type, change) => {
-    const { enter, requests } = await openTools('network', sampleWorld())
-    await enter(label, value, place)
-    const rule = { ...defaultLinkRule, ...change }
-    expect(requests).toEqual([{ type: 'link', which: { type }, rule }])
-  })
-
-  it('shows the rules of servers and of clients apart, and resets both', async () => {
-    const { press, enter, world } = await openTools('network')
-    const copies = () =>
-      screen.getAllByLabelText<HTMLInputElement>('Doubled').map(({ value }) => value)
-    await press('Unreliable network')
-    await enter('Doubled', 3, 1)
-    await becomes(copies, ['10', '3'])
-    expect(world().links.servers.lossPercent).toBe(20)
-    await press('Reset to defaults')
-    await becomes(copies, ['0', '0'])
-    expect(world().links).toMatchObject({ servers: defaultLinkRule, clients: defaultLinkRule })
-  })
-
   it('drops a share of the messages between servers, and marks it in the menu', async () => {
     const { press, choose, requests } = await openTools(null)
     await choose('Drop', 'Drop 25 % of messages')
@@ -302,110 +256,4 @@ describe('members', () => {
     await press('Add server')
     await sees('S1 refuses: it has not committed an entry of its own term yet.')
   })
-})
-
-describe('settings', () => {
-  it('leads to the options and rules', async () => {
-    const { press, dialogs } = await openTools('settings', sampleWorld())
-    await press('Options and rules…')
-    expect(dialogs).toEqual(['options'])
-  })
-
-  it('switches between the paper’s Raft and that of production', async () => {
-    const { press, world } = await openTools('settings')
-    const box = screen.getByLabelText<HTMLInputElement>('Raft as in production (etcd)')
-    const state = () => [box.checked, world().options.preVote, world().options.checkQuorum]
-    await press('Raft as in production (etcd)')
-    await becomes(state, [true, true, true])
-    await press('Raft as in production (etcd)')
-    await becomes(state, [false, false, false])
-  })
-
-  it('pre-vote alone is not the Raft of production', async () => {
-    await openTools('settings', 'cluster S1\nopt prevote=true checkQuorum=false')
-    const box = screen.getByLabelText<HTMLInputElement>('Raft as in production (etcd)')
-    expect(box.checked).toBe(false)
-  })
-
-  it('counts the rules that are off, and says where the disks are', async () => {
-    const { cluster, clusterStore } = await openTools('settings')
-    await sees('All rules are on')
-    await cluster.request({ type: 'setRule', rule: 'oneVotePerTerm', isOn: false })
-    await sees('! 1 rule off')
-    clusterStore.setState({ storage: 'memory' })
-    await sees('the disks are only in memory')
-    clusterStore.setState({ storage: 'indexedDb' })
-    await sees('your cluster survives a reload')
-  })
-
-  it.each([
-    ['Election from', 200, { electionTimeoutMin: 200_000, electionTimeoutMax: 300_000 }],
-    ['Election from', 400, { electionTimeoutMin: 400_000, electionTimeoutMax: 400_000 }],
-    ['Election to', 400, { electionTimeoutMin: 150_000, electionTimeoutMax: 400_000 }],
-    ['Election to', 120, { electionTimeoutMin: 120_000, electionTimeoutMax: 120_000 }],
-    ['Heartbeat', 20, { heartbeatInterval: 20_000 }],
-  ])('%s %i ms', async (label, ms, options) => {
-    const { enter, requests } = await openTools('settings', sampleWorld())
-    await enter(label, ms)
-    expect(requests).toEqual([{ type: 'setOptions', options }])
-  })
-
-  it('warns once two heartbeats no longer fit into the shortest election timeout', async () => {
-    const { enter, world } = await openTools('settings')
-    const heartbeat = screen.getByLabelText<HTMLInputElement>('Heartbeat')
-    await enter('Heartbeat', 75)
-    await becomes(() => [world().options.heartbeatInterval, heartbeat.value], [75_000, '75'])
-    expect(textOf()).not.toContain('leaders will not last')
-    await enter('Heartbeat', 76)
-    await sees('leaders will not last')
-  })
-})
-
-describe('load', () => {
-  const done = { type: 'done', reply: { type: 'ok', value: null }, mode: 'log' } as RequestResult
-
-  it('100 puts go to twenty keys', async () => {
-    const { press, cluster } = await openTools('load', sampleWorld())
-    const requestLive = vi.spyOn(cluster, 'requestLive').mockResolvedValue(done)
-    await press('100 puts')
-    await sees('100 puts sent: 100 done')
-    expect(requestLive).toHaveBeenCalledTimes(100)
-    expect(requestLive).toHaveBeenNthCalledWith(22, {
-      type: 'put',
-      key: 'k1',
-      value: '21',
-      server: null,
-      mode: null,
-      as: null,
-    })
-  })
-
-  it('at most 32 puts wait, and those without an answer are counted apart', async () => {
-    const { press, cluster } = await openTools('load', sampleWorld())
-    vi.spyOn(cluster, 'requestLive')
-      .mockReturnValue(new Promise(() => {}))
-      .mockResolvedValueOnce(done)
-      .mockResolvedValueOnce({ type: 'unknown' } as RequestResult)
-      .mockResolvedValueOnce({ type: 'overloaded' } as RequestResult)
-      .mockRejectedValueOnce(new Error('closed'))
-    await press('100 puts')
-    await sees('1 done, 32 waiting, 1 unknown, 2 refused')
-  })
-
-  it.each([
-    ['2 puts/s', 50, 2],
-    ['10 puts/s', 50, 10],
-    ['10 puts/s', 0, 0],
-  ])(
-    '%s at the speed %i sends %i a second, until it is pressed again',
-    async (name, perMille, n) => {
-      const { press, requests } = await openTools('load', { ...sampleWorld(), perMille })
-      await press(name)
-      expect(controls(name)[0]?.getAttribute('aria-pressed')).toBe('true')
-      vi.advanceTimersByTime(1000)
-      await press(name)
-      vi.advanceTimersByTime(1000)
-      expect(requests).toHaveLength(n)
-    },
-  )
 })

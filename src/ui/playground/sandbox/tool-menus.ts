@@ -52,7 +52,7 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
     [
       ...items(subject, toolActions.chaos, toolActions.load),
       ...(subject.loadRate === 0 ? [] : items(subject, toolActions.stopLoad)),
-      ...items(subject, toolActions.network, toolActions.disks),
+      ...items(subject, toolActions.disks),
     ],
     [
       { offer: offerOf(clusterActions.dropEntries, subject), note: 'for InstallSnapshot' },
@@ -61,7 +61,7 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
     [
       // Present has no panels.
       ...(subject.isPresenting ? [] : items(subject, toolActions.commands)),
-      ...items(subject, toolActions.settings, pageActions.options, pageActions.newCluster),
+      ...items(subject, pageActions.settings, pageActions.newCluster),
     ],
   ],
 }

@@ -1,12 +1,12 @@
 import type { ComponentProps, MouseEvent } from 'react'
 
-import { capital } from '../../../core/explain/words'
-import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
-import { navigate } from '../../../playground/store/navigate'
-import { ruleLink } from '../../../route'
-import { Dialog, type DialogState } from '../../parts/Dialog'
-import dialogStyles from '../../parts/Dialog.module.css'
-import { useStores } from '../../parts/stores'
+import { capital } from '../../../../core/explain/words'
+import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../../core/raft/rule-table'
+import { navigate } from '../../../../playground/store/navigate'
+import { ruleLink } from '../../../../route'
+import { Dialog, type DialogState } from '../../../parts/Dialog'
+import dialogStyles from '../../../parts/Dialog.module.css'
+import { useStores } from '../../../parts/stores'
 import styles from './RuleDemos.module.css'
 
 /** The rules of the paper's Figure 2 whose runs are the best ones to begin with. */
@@ -22,7 +22,7 @@ const firstRules: readonly RuleName[] = [
 /** For each rule, a short run in which it is missing. None of them changes the user's cluster. */
 export function RuleDemos({ isOpen, onClose }: DialogState) {
   const { viewStore } = useStores()
-  const showOptions = () => viewStore.setState({ dialog: 'options' })
+  const showRules = () => viewStore.setState({ dialog: 'settings', settingsTab: 'rules' })
   const others = ruleNames.filter((name) => !firstRules.includes(name))
   return (
     <Dialog title="What breaks without a rule" isOpen={isOpen} onClose={onClose}>
@@ -40,9 +40,9 @@ export function RuleDemos({ isOpen, onClose }: DialogState) {
         ))}
       </details>
       <p className="muted">
-        To turn rules off in your own cluster, see Rules under{' '}
-        <button type="button" className={dialogStyles.link} onClick={showOptions}>
-          Options and rules
+        To turn rules off in your own cluster, see{' '}
+        <button type="button" className={dialogStyles.link} onClick={showRules}>
+          Rules in Settings
         </button>
         .
       </p>

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
-import { optionNames } from '../../../core/explain/option-names'
-import { defaultRaftOptions } from '../../../core/raft/index'
-import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { optionNames } from '../../../../core/explain/option-names'
+import { defaultRaftOptions } from '../../../../core/raft/index'
+import { parseScenario } from '../../../../runtime/scenario/language/parse'
 import { optionsIn } from './option-words'
 
 it.each(optionsIn())('a scenario can set %s by its label in the dialog', (name) => {

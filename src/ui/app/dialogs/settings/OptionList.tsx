@@ -1,21 +1,13 @@
-import { useId, useState } from 'react'
+import { useId } from 'react'
 
-import { optionNames } from '../../../core/explain/option-names'
-import {
-  defaultRaftOptions,
-  paperOptions,
-  raftOptions,
-  type RaftOptions,
-} from '../../../core/raft/index'
-import { useNumberField } from '../../parts/Dial'
-import { Dialog, type DialogState } from '../../parts/Dialog'
-import styles from '../../parts/Dialog.module.css'
-import { Problem, Section } from '../../parts/Section'
-import { TabPanel, Tabs } from '../../parts/Tabs'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
-import { RuleList } from './RuleList'
+import { optionNames } from '../../../../core/explain/option-names'
+import { defaultRaftOptions, raftOptions, type RaftOptions } from '../../../../core/raft/index'
+import { useNumberField } from '../../../parts/Dial'
+import styles from '../../../parts/Dialog.module.css'
+import { Problem, Section } from '../../../parts/Section'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { useRequest } from '../../../parts/use-request'
 import {
   optionGroups,
   optionWords,
@@ -23,34 +15,10 @@ import {
   type OptionWords,
   type ShownOption,
 } from './option-words'
-
-const tabs = [
-  { id: 'options', words: 'Options' },
-  { id: 'rules', words: 'Rules' },
-] as const
-
-/** Everything about Raft that can be changed. */
-export function OptionsDialog({ isOpen, onClose }: DialogState) {
-  const [tab, setTab] = useState<'options' | 'rules'>('options')
-  return (
-    <Dialog title="Options and rules" isOpen={isOpen} onClose={onClose}>
-      <Tabs
-        name="settings"
-        label="Settings"
-        className={styles.tabs}
-        tabs={tabs}
-        chosen={tab}
-        onChoose={setTab}
-      />
-      <TabPanel name="settings" chosen={tab}>
-        {tab === 'options' ? <OptionList /> : <RuleList />}
-      </TabPanel>
-    </Dialog>
-  )
-}
+import { TimingSection } from './TimingSection'
 
 /** The options that don't affect safety. A change applies to every server at once. */
-function OptionList() {
+export function OptionList() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const options = useFrameStore(clusterStore, ({ world }) => world?.options ?? defaultRaftOptions)
@@ -62,6 +30,7 @@ function OptionList() {
         immediately.
       </p>
       <Problem text={problem} />
+      <TimingSection />
       <div className={styles.columns}>
         {Object.entries(optionGroups).map(([title, group]) => (
           <Section key={title} title={title}>
@@ -71,9 +40,6 @@ function OptionList() {
           </Section>
         ))}
       </div>
-      <button type="button" className="btn" onClick={() => set(paperOptions)}>
-        Reset to defaults
-      </button>
     </>
   )
 }

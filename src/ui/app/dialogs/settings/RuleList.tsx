@@ -1,14 +1,14 @@
 import { useId } from 'react'
 
-import { capital, count } from '../../../core/explain/words'
-import { allRules, type Rules } from '../../../core/raft/index'
-import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
-import type { Request } from '../../../core/world/request'
-import styles from '../../parts/Dialog.module.css'
-import { Problem, Section } from '../../parts/Section'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
+import { capital, count } from '../../../../core/explain/words'
+import { allRules, type Rules } from '../../../../core/raft/index'
+import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../../core/raft/rule-table'
+import type { Request } from '../../../../core/world/request'
+import styles from '../../../parts/Dialog.module.css'
+import { Problem, Section } from '../../../parts/Section'
+import { useStores } from '../../../parts/stores'
+import { useFrameStore } from '../../../parts/use-frame-store'
+import { useRequest } from '../../../parts/use-request'
 import { DemoLink } from './RuleDemos'
 
 /** Every rule of Raft that can be switched off, to see what goes wrong without it. */

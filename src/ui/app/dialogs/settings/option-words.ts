@@ -1,4 +1,4 @@
-import type { OptionName, RaftOptions, raftOptions } from '../../../core/raft/index'
+import type { OptionName, RaftOptions, raftOptions } from '../../../../core/raft/index'
 
 /** An option's description, and what its values are called. */
 export interface OptionWords {
