@@ -19,12 +19,12 @@ const laterOptionsOff = { safeLeases: false, snapshotThresholdBytes: 0 } as cons
 export const presets: readonly Preset[] = [
   {
     name: 'Default',
-    help: 'The elections of Figure 2, with a no-op, ReadIndex, fast backtracking, flow control and snapshots.',
+    help: 'The elections of Figure 2, with fast backtracking, ReadIndex, flow control, snapshots and a no-op.',
     options: paperOptions,
   },
   {
     name: 'Figure 2',
-    help: 'No no-op, flow control or snapshots. A leader goes back one entry at a time, and reads go through the log.',
+    help: 'The bare algorithm: naive backtracking, reads through the log, and no flow control, snapshots or no-op.',
     options: { ...laterOptionsOff, ...defaultScenarioOptions.options },
   },
   {
