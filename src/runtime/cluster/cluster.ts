@@ -1,4 +1,5 @@
 import type { BranchDisks } from './reload/branch-disks'
+import type { Choice } from './reload/settings'
 import type { NamedCommand } from '../../core/invariants/checker'
 import type { DiskDump } from '../adapters/disk/disk-dump'
 import type { ClientResult } from '../../core/client/client'
@@ -122,6 +123,3 @@ export interface Cluster {
   verify(): Promise<Audit>
   close(): Promise<void>
 }
-
-/** A request that changes options or a rule. */
-export type Choice = Extract<Request, { readonly type: 'setOptions' | 'setRule' }>

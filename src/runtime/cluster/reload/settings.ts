@@ -13,9 +13,12 @@ import { defaultLinks } from '../../../core/server/links'
 import { parentOf } from '../../../core/world/new-world'
 import * as part from '../../../core/world/option-schemas'
 import type { RunHeader } from '../../../core/world/record'
+import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { clusterOptions, clusterRules, clusterSettings } from '../../storage/schemas'
-import type { Choice } from '../cluster'
+
+/** A request that changes options or a rule. */
+export type Choice = Extract<Request, { readonly type: 'setOptions' | 'setRule' }>
 
 /** The options and rules that the user has chosen. They include none that a scenario or an opened run has brought. */
 export interface Chosen {
