@@ -1,4 +1,5 @@
 import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
+import { emptyDisk } from '../../core/server/disk'
 import type { World } from '../../core/world/world'
 
 /**
@@ -27,7 +28,11 @@ export function createStillCluster(world: World): Cluster {
     makeOwn: () => Promise.resolve(),
     readRecords: () => Promise.resolve([]),
     worldNow: () => world.at,
-    readDisk: (server) => Promise.resolve({ name: `raft:${server}`, rows: [], bytes: 0 }),
+    async readDisk(server) {
+      const disk = world.servers[server]?.disk ?? emptyDisk
+      return { name: `raft:${server}`, rows: [], bytes: 0, recovered: { type: 'loaded', disk } }
+    },
+    isSimulated: true,
     caughtUp: () => Promise.resolve(),
     verify: () => Promise.resolve(audit),
     close: () => Promise.resolve(),

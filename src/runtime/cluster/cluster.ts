@@ -117,6 +117,8 @@ export interface Cluster {
   worldNow(): number
   /** Reads the rows of a server's database. */
   readDisk(server: ServerId): Promise<DiskDump>
+  /** True if the servers have no threads and no databases of their own. */
+  readonly isSimulated?: boolean | undefined
   /** Resolves once subscribers have received everything that has happened by now. */
   caughtUp(): Promise<void>
   /** Asks every server for its hash now, and resolves when all are compared. */

@@ -1,4 +1,5 @@
-import type { StoredRecords } from './recover'
+import type { Loaded } from '../../../core/server/ports'
+import { recover, type StoredRecords } from './recover'
 import {
   decodeHardState,
   decodeSegment,
@@ -15,6 +16,8 @@ export interface DiskDump {
   readonly name: string
   readonly rows: readonly DiskRow[]
   readonly bytes: number
+  /** The term, vote, snapshot and log that a start would read from these rows, or why it would refuse them. */
+  readonly recovered: Loaded
 }
 
 export interface DiskRow {
@@ -27,13 +30,15 @@ export interface DiskRow {
 }
 
 /** The hard state first, then the snapshots, then the segments, in the order they were written. */
-export function dump(name: string, { hardState, snapshots, segments }: StoredRecords): DiskDump {
+export function dump(name: string, records: StoredRecords): DiskDump {
+  const { hardState, snapshots, segments } = records
   const rows = [
     ...(hardState === null ? [] : [rowOf('hardState', hardStateKey, hardState)]),
     ...snapshots.map(({ serial, bytes }) => rowOf('snapshots', serial, bytes)),
     ...segments.map(({ serial, bytes }) => rowOf('segments', serial, bytes)),
   ]
-  return { name, rows, bytes: rows.reduce((sum, row) => sum + row.bytes, 0) }
+  const bytes = rows.reduce((sum, row) => sum + row.bytes, 0)
+  return { name, rows, bytes, recovered: recover(records) }
 }
 
 function rowOf(store: DiskRow['store'], key: DiskRow['key'], bytes: Uint8Array): DiskRow {

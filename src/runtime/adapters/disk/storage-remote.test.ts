@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
+import { emptyDisk } from '../../../core/server/disk'
 import { newMemoryDisk, recordsOf, replaceRecords, type MemoryDisk } from './storage-memory'
 import {
   createRemoteStorage,
@@ -59,7 +60,12 @@ describe('disks in another thread', () => {
       { store: 'segments', key: 3, isIntact: true, text: 'entry 3' },
     ])
     expect(bytes).toBe(rows.reduce((sum, row) => sum + row.bytes, 0))
-    expect(served.dump('S9')).toEqual({ name: 'S9', rows: [], bytes: 0 })
+    expect(served.dump('S9')).toEqual({
+      name: 'S9',
+      rows: [],
+      bytes: 0,
+      recovered: { type: 'loaded', disk: emptyDisk },
+    })
   })
 
   it('suffer what they are told to', async () => {

@@ -60,6 +60,7 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
     readRecords: async (run, first, count) => (await tapes.get(run)?.read(first, count)) ?? [],
     worldNow: () => current.now(),
     readDisk: async (id) => current.readDisk(id),
+    isSimulated: true,
     caughtUp: async () => {},
     verify: async () => current.verify(),
     close: async () => current.close(),

@@ -1,7 +1,5 @@
-import { useMemo } from 'react'
-
-import { count, grouped, quoted } from '../../../core/explain/words'
-import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
+import { count, grouped } from '../../../core/explain/words'
+import { entries } from '../../../core/lib/persistent-map'
 import {
   leaseEnd,
   snapshotFor,
@@ -19,46 +17,22 @@ import type { World } from '../../../core/world/world'
 import type { ServerSubject } from '../../actions/server-actions'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
-import { TableHead } from '../../parts/TableHead'
 import { ms } from './server-words'
+import { useRunningServer } from './ServerMemory'
 
-interface LeaderSectionProps {
-  readonly raft: RaftNode
-  readonly role: Leader
-  /** The time of the server's own clock, in microseconds. */
-  readonly own: number
-}
-
-/**
- * What the leader knows of the other servers (Figure 2, volatile state on leaders), its lease, and its pending
- * reads.
- */
-export function LeaderSection({ raft, role, own }: LeaderSectionProps) {
-  const others = Object.entries(role.progress)
+/** How a leader sends to each of the others, its lease, and its pending reads. */
+export function LeaderSection({ id }: { readonly id: ServerId }) {
+  const running = useRunningServer(id)
+  const raft = running?.server.raft
+  if (running === null || raft?.role.type !== 'leader') return null
+  const { role } = raft
+  const flows = Object.entries(role.progress).map(
+    ([other, progress]) => [`to ${other}`, stateText(progress, raft)] as const,
+  )
   return (
-    <>
-      <Section title="As leader" note="its view of the others">
-        {others.length === 0 && <p className={panel.note}>There are no other servers.</p>}
-        {others.length > 0 && (
-          <table className={panel.table}>
-            <TableHead columns={['server', 'match', 'next', 'state']} />
-            <tbody>
-              {others.map(([id, progress]) => (
-                <tr key={id}>
-                  <th scope="row">{id}</th>
-                  <td className={panel.number}>{progress.matchIndex}</td>
-                  <td className={panel.number}>{progress.nextIndex}</td>
-                  <td>{stateText(progress, raft)}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-      </Section>
-      <Section title="Leadership" note={`round ${role.round}`}>
-        <Fields of={fieldsOf(raft, role, own)} />
-      </Section>
-    </>
+    <Section title="Leadership" note={`round ${role.round}`}>
+      <Fields of={[...flows, ...fieldsOf(raft, role, running.own)]} />
+    </Section>
   )
 }
 
@@ -150,31 +124,6 @@ export function ConfigurationSection({ world, slot }: ServerSubject) {
 function placeText(index: number, isCommitted: boolean): string {
   if (index === 0) return 'initial'
   return `index ${index}, ${isCommitted ? 'committed' : 'not committed'}`
-}
-
-const most = 20
-
-/** The state machine: the values of this server's key-value store after `lastApplied`. */
-export function ValuesSection({ values }: { readonly values: PersistentMap<string> }) {
-  const shown = useMemo(() => {
-    const some: (readonly [string, string])[] = []
-    for (const entry of entries(values)) {
-      if (some.length >= 1000) break
-      some.push(entry)
-    }
-    return some.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })).slice(0, most)
-  }, [values])
-  return (
-    <Section title="Values" note={count(values.size, 'key')}>
-      {values.size === 0 && <p className={panel.note}>No values yet.</p>}
-      <div className={panel.scroll} tabIndex={0} role="group" aria-label="Values">
-        <Fields untranslated="all" of={shown.map(([key, value]) => [quoted(key), quoted(value)])} />
-      </div>
-      {values.size > most && (
-        <p className={panel.note}>and {count(values.size - most, 'more key', 'more keys')}</p>
-      )}
-    </Section>
-  )
 }
 
 /** The votes of a candidate: granted, refused, or why there is no answer yet. */

@@ -2,15 +2,14 @@ import { fireEvent } from '@testing-library/dom'
 import { createElement } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
-import { entries } from '../../../core/lib/persistent-map'
-import { logIndex, serverId } from '../../../core/raft/index'
+import { emptyMap, entries, set } from '../../../core/lib/persistent-map'
+import { logAfter, logIndex, serverId, term, type Entry } from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
 import { client } from '../../../core/world/testing/sample-log'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { select, type Selection } from '../../../playground/store/selection-store'
-import type { DiskRow } from '../../../runtime/cluster/cluster'
 import { withCuts, withStatus } from '../../actions/testing/sample-state'
 import { controls, openApp, screen, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { becomes, one } from '../../app/testing/read-page'
@@ -36,14 +35,27 @@ function messageTo(name: string) {
   }
 }
 
+/** The sample, where S1 has 10,000 entries on its disk, and 600 long values. */
+function withLongLog(): World {
+  const slot = sample.servers[serverId('S1')] ?? expect.fail()
+  const running = slot.server ?? expect.fail()
+  const noops = Array.from({ length: 10_000 }, (): Entry => ({ type: 'noop', term: term(1) }))
+  const disk = { ...slot.disk, log: logAfter(logIndex(0), term(0), noops) }
+  let values = emptyMap<string>()
+  for (let i = 0; i < 600; i++) values = set(values, `k${i}`, 'v'.repeat(1000))
+  const filled = { ...running, store: { ...running.store, values } }
+  return { ...sample, servers: { ...sample.servers, [slot.id]: { ...slot, disk, server: filled } } }
+}
+
 /** The inspector alone, as beside a view without menus, over a scenario's cluster or over a world that never changes. */
 async function inspect(start: string | World, what: Selection | ((world: World) => Selection)) {
   const cluster = typeof start === 'string' ? { scenario: start } : { world: start }
   const app = await openApp('#/sandbox', { ...cluster, only: createElement(Inspector) })
   const world = () => app.clusterStore.getState().world ?? sample
-  app.viewStore.setState({ stage: 'space' })
+  app.viewStore.setState({ stage: 'space', unfolded: ['serverActions'] })
   select(app.viewStore, typeof what === 'function' ? what(world()) : what)
   await screen.findByLabelText('Clear the selection')
+  await waitFor(() => expect(textOf()).not.toContain('until it has been read'))
   /** Types a number into the field of a slider. Of several with one label, `place` chooses. */
   const enter = async (label: string, value: number, place = 0) => {
     const field = screen.getAllByLabelText(label)[place] ?? document.body
@@ -77,29 +89,32 @@ describe('a server', () => {
     expect(buttons()).toMatchInlineSnapshot(
       `"Crash, Freeze, Heartbeat, Put here, Make S2 leader, Remove, Take a snapshot, Demote"`,
     )
-    expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 3 votedFor S1 log 12 entries, last (12, term 3) snapshot none"`,
+    expect(section('Disk')).toMatchInlineSnapshot(
+      `"Disk read from a simulated disk currentTerm 3 votedFor S1 snapshot none entry 1 term 1 no-op entry 2 term 1 put x=1 entry 3 term 1 put y=2 entry 4 term 1 put x=2 entry 5 term 2 no-op entry 6 term 2 put z=1 entry 7 term 2 put x=4 entry 8 term 2 put y=5 entry 9 term 3 no-op entry 10 term 3 put x=5 entry 11 term 3 put z=3 entry 12 term 3 put x=7"`,
     )
-    expect(section('In memory')).toMatchInlineSnapshot(
-      `"In memory lost in a crash commitIndex 10 lastApplied 10 next heartbeat in 31 ms"`,
-    )
-    expect(section('As leader')).toMatchInlineSnapshot(
-      `"As leader its view of the others server match next state S2 10 12 replicate S3 9 10 probe, waiting for an answer S4 10 11 probe, waiting for an answer S5 0 9 probe, waiting for an answer"`,
+    expect(section('Memory')).toMatchInlineSnapshot(
+      `"Memory of a simulated server, without a worker role leader, heartbeat in 31 ms commitIndex 10 lastApplied 10 values x=5 y=5 z=1 S2 S3 S4 S5 nextIndex 12 10 11 9 matchIndex 10 9 10 0"`,
     )
     expect(section('Leadership')).toMatchInlineSnapshot(
-      `"Leadership round 4 lease for 88 ms more pending reads none transfer none quorum check in 120 ms"`,
+      `"Leadership round 4 to S2 replicate to S3 probe, waiting for an answer to S4 probe, waiting for an answer to S5 probe, waiting for an answer lease for 88 ms more pending reads none transfer none quorum check in 120 ms"`,
     )
     expect(section('Configuration')).toMatchInlineSnapshot(
       `"Configuration initial voters S1 S2 S3 S4 S5, majority 3 of 5 this server a voter"`,
     )
-    expect(section('Values')).toMatchInlineSnapshot(`"Values 3 keys x 5 y 5 z 1"`)
     expect(section('Votes')).toBe('')
   })
 
-  it('has no buttons beside the ring, where the server has a menu', async () => {
-    const { viewStore } = await inspect(sample, server('S1'))
+  it('has one button beside the ring, which empties its memory and fills it again', async () => {
+    const { viewStore, press } = await inspect(ledByS1, server('S2'))
     viewStore.setState({ stage: 'ring' })
-    await becomes(buttons, '')
+    await becomes(buttons, 'Crash S2')
+    const disk = section('Disk')
+    expect(disk).toContain('entry 1 term 1 put x=1')
+    await press('Crash S2')
+    await sees('role – commitIndex – lastApplied – values –')
+    expect(section('Disk')).toBe(disk)
+    await press('Restart S2')
+    await sees('role follower, knows no leader commitIndex 0 lastApplied 0 values none')
   })
 
   it('a follower shows its timer and its leader', async () => {
@@ -108,13 +123,13 @@ describe('a server', () => {
     expect(buttons()).toMatchInlineSnapshot(
       `"Crash, Freeze, Time out, Put here, Make leader, Remove, Take a snapshot, Demote"`,
     )
-    expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 3 votedFor none log 11 entries, last (11, term 2) snapshot none"`,
+    expect(section('Disk')).toMatchInlineSnapshot(
+      `"Disk read from a simulated disk currentTerm 3 votedFor none snapshot none entry 1 term 1 no-op entry 2 term 1 put x=1 entry 3 term 1 put y=2 entry 4 term 1 put x=2 entry 5 term 2 no-op entry 6 term 2 put z=1 entry 7 term 2 put x=4 entry 8 term 2 put y=5 entry 9 term 2 put z=4 entry 10 term 2 put x=9 entry 11 term 2 put y=6"`,
     )
-    expect(section('In memory')).toMatchInlineSnapshot(
-      `"In memory lost in a crash commitIndex 8 lastApplied 8 election timer 176 ms of 260 ms leader S1"`,
+    expect(section('Memory')).toMatchInlineSnapshot(
+      `"Memory of a simulated server, without a worker role follower of S1 commitIndex 8 lastApplied 8 values x=4 y=5 z=1 election timer 176 ms of 260 ms"`,
     )
-    expect(section('As leader')).toBe('')
+    expect(section('Leadership')).toBe('')
   })
 
   it('a candidate’s request is in flight only until it is dropped', async () => {
@@ -148,8 +163,8 @@ describe('a server', () => {
     expect(buttons()).toMatchInlineSnapshot(
       `"Restart, Freeze (S4 has crashed.), Time out (S4 has crashed.), Put here, Make leader (S4 has crashed.), Remove, Take a snapshot (S4 has crashed.), Demote"`,
     )
-    expect(section('In memory')).toMatchInlineSnapshot(
-      `"In memory lost in a crash Nothing: the server is not running."`,
+    expect(section('Memory')).toMatchInlineSnapshot(
+      `"Memory of a simulated server, without a worker role – commitIndex – lastApplied – values – At a restart, S4 reads its disk. Then it learns again what is committed."`,
     )
     expect(controls('Crash with this fault')[0]?.matches(':disabled')).toBe(true)
   })
@@ -184,9 +199,10 @@ describe('a server', () => {
 
   it('a write in progress shows the newer state beside that on disk', async () => {
     await inspect('cluster S1 S2 S3\nopt disk=hand\ntimeout S1', server('S1'))
-    expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 0 (1 in memory) votedFor none (S1 in memory) log empty snapshot through (0, term 0), 71 bytes writing write 2"`,
+    expect(section('Disk')).toMatchInlineSnapshot(
+      `"Disk read from a simulated disk currentTerm 0 votedFor none snapshot initial state, 71 bytes log no entries checksums 3 records, 161 bytes, all correct"`,
     )
+    expect(section('Memory')).toContain('being written currentTerm 1, votedFor S1')
     expect(buttons()).toContain('Time out')
   })
 
@@ -226,9 +242,9 @@ describe('a server', () => {
   it('Take a snapshot replaces the log by a snapshot', async () => {
     const { press } = await inspect(ledByS1, server('S1'))
     await press('Take a snapshot')
-    await sees('in the snapshot')
-    expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 1 votedFor S1 log 0 entries, 1 to 1 in the snapshot, last (1, term 1) snapshot through (1, term 1), 107 bytes"`,
+    await sees('snapshot through 1')
+    expect(section('Disk')).toMatchInlineSnapshot(
+      `"Disk read from a simulated disk currentTerm 1 votedFor S1 snapshot through 1, term 1, 107 bytes log no entries checksums 6 records, 411 bytes, all correct"`,
     )
   })
 
@@ -260,24 +276,53 @@ describe('a server', () => {
     ])
   })
 
-  it('lists the newest records of its database, and marks a damaged one', async () => {
-    const { press, cluster } = await inspect(sample, server('S2'))
-    await sees('0 records, 0 bytes, CRC ok')
-    const row = (store: DiskRow['store'], key: number) =>
-      ({ store, key, text: 'text', bytes: 10, isIntact: key !== 7 }) as DiskRow
-    const rows = [row('hardState', 0), ...[1, 2, 3, 4, 5, 6, 7].map((n) => row('segments', n))]
-    vi.spyOn(cluster, 'readDisk').mockResolvedValue({ name: 'raft:S2', rows, bytes: 1500 })
-    await press('Refresh')
-    await sees('segment 7')
-    expect(section('Database')).toMatchInlineSnapshot(
-      `"Database Refresh hard state text 10 B ok segment 2 text 10 B ok segment 3 text 10 B ok segment 4 text 10 B ok segment 5 text 10 B ok segment 6 text 10 B ok segment 7 text 10 B damaged and 1 older record worker raft-server-S2, started once IndexedDB raft:S2: 8 records, 1.5 kB, 1 record damaged"`,
-    )
+  it('shows what the database holds, and not what the recording says', async () => {
+    const { cluster } = await inspect(ledByS1, server('S2'))
+    vi.spyOn(cluster, 'readDisk').mockResolvedValue(await cluster.readDisk(serverId('S9')))
+    await cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
+    await sees('currentTerm 0 votedFor none snapshot none log no entries')
   })
 
-  it('doesn’t read the database in the past', async () => {
+  it.each([
+    [
+      'flipBit',
+      /is damaged, though it was acknowledged.* checksums \d records, \d+ bytes, 1 wrong/,
+    ],
+    ['tearLast', /The last write is incomplete.* log no entries/],
+  ])('shows the records that the fault %s has left', async (kind, text) => {
+    const { press, user } = await inspect(ledByS1, server('S2'))
+    await user.selectOptions(screen.getByLabelText('Disk fault'), kind)
+    await press('Crash with this fault')
+    await waitFor(() => expect(section('Disk')).toMatch(text))
+  })
+
+  it('shows the recording if the database can’t be read', async () => {
+    const { cluster } = await inspect(ledByS1, server('S2'))
+    vi.spyOn(cluster, 'readDisk').mockRejectedValue(new Error('The database is closed.'))
+    await cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
+    await sees(/Disk as recorded, because it can’t be read .*The database is closed.* put x=1/)
+  })
+
+  it('draws a part of a long log and a large store, and reads the database only on request', async () => {
+    const { cluster, press } = await inspect(withLongLog(), server('S1'))
+    const readDisk = vi.spyOn(cluster, 'readDisk')
+    expect(section('Disk')).toMatch(/^Disk as recorded: too large .* entry 9901 .* entry 10000 /)
+    expect(section('Disk')).not.toContain('entry 9900 ')
+    expect(section('Disk')).toContain('The last 100 of 10,000 entries are shown.')
+    expect(section('Memory')).toContain('500 of 600 keys are shown.')
+    expect(section('Memory').length).toBeLessThan(60_000)
+    await press('Read it now')
+    await sees('Disk read on request from a simulated disk')
+    expect(readDisk).toHaveBeenCalledOnce()
+  })
+
+  it('says that the past is a recording', async () => {
     const { cluster } = await inspect(ledByS1, server('S1'))
     await cluster.move('previous')
-    await sees('The database can only be read in the live run.')
+    await sees('Memory as recorded at this moment')
+    expect(section('Disk')).toMatch(
+      /^Disk as recorded at this moment, not a database currentTerm 1/,
+    )
   })
 })
 
@@ -393,7 +438,7 @@ describe('an entry', () => {
   it('leads to its server', async () => {
     const { press } = await inspect(sample, entry('S2', 9))
     await press('Show S2')
-    await sees('In memory')
+    await sees('Memory')
     expect(head()).toMatch(/^S2 follower/)
   })
 })

@@ -153,7 +153,9 @@ describe('a phone', () => {
   it('keeps the logs in view at a selection, whose tab brings its panel', async () => {
     const { viewStore } = await open('sandbox', 390, 844)
     select(viewStore, { type: 'server', server: s2 })
-    await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('On disk'))
+    await patiently(() =>
+      expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('currentTerm'),
+    )
     expect(wholeInView(logRows)).toBe(5)
     viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
     await page.getByRole('tab', { name: 'S2' }).click()
@@ -200,7 +202,9 @@ describe('the layout of the screen', () => {
     const stores = await open('sandbox', width, height)
     await crashOften(stores)
     select(stores.viewStore, { type: 'server', server: s2 })
-    await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('On disk'))
+    await patiently(() =>
+      expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('currentTerm'),
+    )
     await patiently(() => expect(wholeInView(`${storyRows}[aria-current]`)).toBe(1))
     expect(wholeInView(logRows)).toBe(5)
     expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1)
