@@ -45,6 +45,44 @@ test('a server stays where it is dragged, until all are arranged as a ring, and 
   })
 })
 
+test('a line across the ring is a partition, and one beside it is nothing', async ({
+  raft,
+  view,
+  stage,
+}) => {
+  await raft.open({ speed: 0 })
+  const hint = view.text('Draw a line across the ring')
+  await expect(hint).toBeVisible()
+  const { x, y } = await stage.placeOf('S5')
+  await stage.drawLine({ x, y: y - 80 }, { x: x + 30, y: y - 120 }, 'mouse')
+  await expect(hint).toBeVisible()
+
+  await stage.drawLine(await stage.between('S1', 'S5'), await stage.between('S2', 'S3'), 'mouse')
+  await expect(view.headline).toContainText('partitioned: S1 S2 | S3 S4 S5')
+  await expect(view.text('S1 S2 can’t commit')).toBeVisible()
+  await raft.heal()
+  await expect(view.headline).not.toContainText('partitioned')
+  await expect(hint).toHaveCount(0)
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true })
+
+  test('a finger draws a line down the ring, and a tap still selects', async ({
+    raft,
+    view,
+    stage,
+  }) => {
+    await raft.open({ speed: 0 })
+    await expect(view.text('Draw a line across the ring')).toBeVisible()
+    await stage.drawLine(await stage.between('S1', 'S2'), await stage.between('S3', 'S4'), 'finger')
+    await expect(view.headline).toContainText('partitioned: S1 S4 S5 | S2 S3')
+    const { x, y } = await stage.between('S4', 'S5')
+    await raft.page.touchscreen.tap(x, y)
+    await expect(view.button('Cut: this link')).toBeVisible()
+  })
+})
+
 test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passes axe', async ({
   raft,
   stage,

@@ -59,6 +59,35 @@ export class Stage {
     await this.expectAt(server, to)
   }
 
+  /** The middle of the link between two servers. */
+  async between(a: string, b: string): Promise<Point> {
+    const [from, to] = [await this.placeOf(a), await this.placeOf(b)]
+    return { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
+  }
+
+  /** The line that is being drawn. */
+  get stroke(): Locator {
+    return this.page.locator('[data-stroke]')
+  }
+
+  /** Draws a line with the mouse or a finger, and lets go once the line is shown. */
+  async drawLine(from: Point, to: Point, by: 'mouse' | 'finger'): Promise<void> {
+    if (by === 'mouse') {
+      await this.page.mouse.move(from.x, from.y)
+      await this.page.mouse.down()
+      await this.page.mouse.move(to.x, to.y, { steps: 4 })
+      await expect(this.stroke).toBeAttached()
+      await this.page.mouse.up()
+    } else {
+      const session = await this.page.context().newCDPSession(this.page)
+      await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] })
+      await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to] })
+      await expect(this.stroke).toBeAttached()
+      await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    }
+    await expect(this.stroke).toHaveCount(0)
+  }
+
   async expectAt(server: string, place: Point): Promise<void> {
     await expect.poll(() => this.distance(server, place)).toBeLessThan(2)
   }

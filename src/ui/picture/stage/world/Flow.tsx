@@ -1,12 +1,15 @@
 import { ReactFlow, ViewportPortal, type Node } from '@xyflow/react'
 import '@xyflow/react/dist/base.css'
-import { useMemo, type TouchEvent } from 'react'
+import { useMemo } from 'react'
 
 import { select } from '../../../../playground/store/selection-store'
 import { useStores } from '../../../parts/stores'
 import { ClientLetters } from '../../commands/ClientLetters'
 import { divideOf } from '../../layout/divide'
 import { Flights } from '../../links/Flights'
+import { DrawnLine } from '../by-hand/DrawnLine'
+import { LineHint } from '../by-hand/LineHint'
+import { SideNotes } from '../by-hand/SideNotes'
 import { Halves } from '../Halves'
 import { Links } from '../../links/Links'
 import { SelectionBar } from './SelectionBar'
@@ -38,7 +41,6 @@ export function Flow() {
       nodeTypes={nodeTypes}
       {...handlers}
       onPaneClick={() => select(viewStore, null)}
-      onTouchStartCapture={leaveToPage}
       nodesDraggable={false}
       nodeDragThreshold={clickDistance}
       paneDragThreshold={clickDistance}
@@ -68,7 +70,10 @@ export function Flow() {
           <BusyLinks />
           <Links />
           <Halves />
+          <LineHint />
+          {sides.length > 0 && <SideNotes />}
         </div>
+        <DrawnLine />
         <ClientLetters />
         <SelectionBar />
         <Flights Card={CardLoader} />
@@ -90,11 +95,4 @@ function flowNodes({ servers, disc }: StageLayout): Node[] {
     dragHandle: 'button',
     domAttributes: { 'aria-roledescription': undefined },
   }))
-}
-
-/** One finger scrolls the page, unless it is on a server. Two fingers zoom and pan the stage. */
-function leaveToPage(event: TouchEvent): void {
-  const { target, touches } = event
-  const isOnServer = target instanceof Element && target.closest('[data-server]') !== null
-  if (touches.length === 1 && !isOnServer) event.stopPropagation()
 }
