@@ -34,8 +34,16 @@ describe.each([laptop, { width: 422, height: 229 }, { width: 390, height: 342 }]
 it.each([
   { why: 'three sides', sides: sidesOf('S1', 'S2', 'S3 S4 S5'), outlines: 2 },
   { why: 'sides of one and four', sides: sidesOf('S1', 'S2 S3 S4 S5'), outlines: 1 },
-  { why: 'mixed sides', sides: sidesOf('S1 S3', 'S2 S4 S5'), outlines: 1 },
-])('$why get a line around each but the largest', ({ sides, outlines }) => {
+  { why: 'mixed sides', sides: sidesOf('S1 S3', 'S2 S4 S5'), outlines: 2 },
+  { why: 'two neighbours among three sides', sides: sidesOf('S1', 'S2 S3', 'S4 S5'), outlines: 2 },
+])('$why get $outlines fences', ({ sides, outlines }) => {
   const divide = divideOf(sides, layoutStage(serversUpTo(5), laptop))
   expect(divide?.path.match(/Z/gu)).toHaveLength(outlines)
+})
+
+it('neighbours get a fence each when a server of another side is moved between them', () => {
+  const sides = sidesOf('S1 S2', 'S3 S4 S5 S6 S7')
+  const moved = { S1: { x: 0, y: 0 }, S5: { x: 0.5, y: 0 }, S2: { x: 1, y: 0 } }
+  const divide = divideOf(sides, layoutStage(serversUpTo(7), laptop, moved))
+  expect(divide?.path.match(/Z/gu)).toHaveLength(2)
 })

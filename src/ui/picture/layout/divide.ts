@@ -1,7 +1,7 @@
 import type { Side } from '../../../core/world/partition'
 import { distance, pairOf, type Point } from './lane'
 import { hullOf, nearestIn, outlineAround } from './outline'
-import { isLinePartition, pointsOf, sideRoom } from './sides'
+import { isLinePartition, pointsOf, sideRoom, sitsTogether } from './sides'
 import { within, type StageLayout } from './stage-layout'
 
 /** The drawing of a partition. */
@@ -15,7 +15,7 @@ export interface Divide {
 
 /**
  * One straight line between two sides. If there are more, or no such line fits, every side but the largest is an
- * island. Its line is narrow between its servers, so that it passes those of other sides. Null without a partition.
+ * island with a fence. Null without a partition.
  */
 export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | null {
   const bySize = sides.toSorted((a, b) => a.length - b.length)
@@ -26,9 +26,22 @@ export function divideOf(sides: readonly Side[], layout: StageLayout): Divide | 
     ? lineBetween(one, other, layout)
     : null
   if (straight !== null) return straight
-  const room = sideRoom(sides, layout)
-  const outlines = hulls.slice(0, -1).map((hull) => outlineAround(hull, room, layout.disc / 6))
-  return { path: outlines.join(''), line: null, fenced: bySize.slice(0, -1).flat() }
+  const islands = bySize.slice(0, -1)
+  const groups = islands.flatMap((side) => fencedGroupsOf(side, layout))
+  const room = sideRoom([...groups, ...bySize.slice(-1)], layout)
+  const fences = groups.map((group) => outlineAround(hullOf(pointsOf(group, layout)), room))
+  return { path: fences.join(''), line: null, fenced: islands.flat() }
+}
+
+/** Neighbours share a fence, unless a server of another side was moved between them. Otherwise each server has its own. */
+function fencedGroupsOf(side: Side, layout: StageLayout): readonly Side[] {
+  const hull = hullOf(pointsOf(side, layout))
+  const isClear = [...layout.servers].every(
+    ([id, at]) =>
+      side.some((each) => each === id) || distance(nearestIn(hull, at), at) > layout.disc,
+  )
+  const sharesFence = isClear && sitsTogether(side, [...layout.servers.keys()])
+  return sharesFence ? [side] : side.map((id) => [id])
 }
 
 /** The line halfway between the nearest points of two hulls, or null if it would touch a disc. */

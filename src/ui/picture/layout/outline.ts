@@ -1,4 +1,4 @@
-import { distance, nearestOn, pairOf, type Point } from './lane'
+import { distance, nearestOn, pairOf, towards, type Point } from './lane'
 
 /** The corners of the smallest convex polygon around some points, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): readonly Point[] {
@@ -41,11 +41,8 @@ export function gapBetween(groups: readonly (readonly Point[])[]): number {
   return Math.min(...distances)
 }
 
-/**
- * An outline around the corners of a convex polygon, which go clockwise. It goes round each corner at `radius`, and
- * along each side at the distance `beside`, which may be less.
- */
-export function outlineAround(points: readonly Point[], radius: number, beside = radius): string {
+/** An outline at the distance `radius` around the corners of a convex polygon, which go clockwise. */
+export function outlineAround(points: readonly Point[], radius: number): string {
   const [first] = points
   if (first === undefined) return ''
   const arc = `A${radius} ${radius} 0`
@@ -53,22 +50,17 @@ export function outlineAround(points: readonly Point[], radius: number, beside =
     const [left, right] = [-radius, radius].map((dx) => pairOf({ x: first.x + dx, y: first.y }))
     return `M${left}${arc} 1 1 ${right}${arc} 1 1 ${left}Z`
   }
-  const sides = points.map((from, i) => sideOf(from, points[i + 1] ?? first, radius, beside))
+  const sides = points.map((from, i) => sideOf(from, points[i + 1] ?? first, radius))
   const path = sides.map(({ start, end }, i) => {
     const next = sides[(i + 1) % sides.length]?.start ?? start
-    const isLongArc = turnsRight(points[i + 1] ?? first, next, end)
-    return `${i === 0 ? `M${pairOf(start)}` : ''}L${pairOf(end)}${arc} ${Number(isLongArc)} 1 ${pairOf(next)}`
+    return `${i === 0 ? `M${pairOf(start)}` : ''}L${pairOf(end)}${arc} 0 1 ${pairOf(next)}`
   })
   return `${path.join('')}Z`
 }
 
-/** One side of the outline, from circle to circle. The order is clockwise on the screen, so outwards is to the left. */
-function sideOf(from: Point, to: Point, radius: number, beside: number) {
-  const length = distance(from, to) || 1
-  const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length]
-  // Circles that overlap meet halfway.
-  const inset = Math.min(length / 2, Math.sqrt(radius ** 2 - beside ** 2))
-  const out = Math.sqrt(radius ** 2 - inset ** 2)
-  const along = (far: number) => ({ x: from.x + far * x + out * y, y: from.y + far * y - out * x })
-  return { start: along(inset), end: along(length - inset) }
+/** One side of the outline. The order is clockwise on the screen, so outwards is to the left. */
+function sideOf(from: Point, to: Point, radius: number): { start: Point; end: Point } {
+  const along = towards(from, to)
+  const outside = ({ x, y }: Point) => ({ x: x + radius * along.y, y: y - radius * along.x })
+  return { start: outside(from), end: outside(to) }
 }

@@ -18,13 +18,17 @@ export function sideRoom(
 
 /** Whether one line can show a partition: it has two sides, and each sits together in a ring of at most five. */
 export function isLinePartition(sides: readonly Side[], servers: readonly string[]): boolean {
-  const [one] = sides
-  const isOnOne = servers.map((id) => one?.some((each) => each === id))
-  const changes = isOnOne.filter((is, i) => is !== isOnOne.at(i - 1)).length
+  const [one = []] = sides
   // Beside one server of five, a line would graze its neighbours.
   const hasRoom =
     servers.length < 5 || (servers.length === 5 && sides.every(({ length }) => length > 1))
-  return sides.length === 2 && changes === 2 && hasRoom
+  return sides.length === 2 && sitsTogether(one, servers) && hasRoom
+}
+
+/** Whether the servers of a side have neighbouring seats in the ring. */
+export function sitsTogether(side: Side, servers: readonly string[]): boolean {
+  const isOnSide = servers.map((id) => side.some((each) => each === id))
+  return isOnSide.filter((is, i) => is !== isOnSide.at(i - 1)).length === 2
 }
 
 export function pointsOf(side: Side, { servers }: Places): readonly Point[] {

@@ -22,7 +22,7 @@ export function Links() {
  * with a gap and ✕ if it is cut, or an arrow into ✕ if only one direction is. No link crosses a partition.
  */
 const LinkLine = memo(function LinkLine({ a, b }: Link) {
-  const { ring, layout, focusedLink, sides } = useStage()
+  const { ring, layout, focusedLink, sides, divide } = useStage()
   const id = `${a}-${b}`
   const state = useFrameStore(ring, ({ linkOf }) => linkOf?.({ a, b }) ?? 'ok')
   const isSelected = useFrameStore(ring, ({ selection }) => {
@@ -37,6 +37,8 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
   const isHot = isSelected || focusedLink === id
   const isAcross = sides.length > 0 && state === 'cut'
   if (line === null || (isAcross && !isHot)) return null
+  // Only their link shows that two servers with a fence each are on one side.
+  const isTelling = hasLeader || isHot || divide?.fenced.includes(a) === true
   const { x, y } = pointAt(line, 0.5)
   return (
     <g data-link={id} data-cut={state}>
@@ -46,9 +48,7 @@ const LinkLine = memo(function LinkLine({ a, b }: Link) {
         d={state === 'cut' ? pathWithGap(line) : pathOf(line)}
         data-state={state}
         data-hot={isHot}
-        data-faint={
-          layout.servers.size > 5 && !hasLeader && !isHot && ['ok', 'off'].includes(state)
-        }
+        data-faint={layout.servers.size > 5 && !isTelling && ['ok', 'off'].includes(state)}
       />
       {state === 'cut' && (
         <path className={styles.cross} d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
