@@ -122,3 +122,33 @@ test('the lowest servers are wholly on the stage', async ({ raft, view }) => {
   await view.expectOneLeader()
   await expect(view.server('S3')).toBeInViewport({ ratio: 0.99 })
 })
+
+test('under the pointer, one click drops a message, cuts a link, and crashes or restarts a server', async ({
+  raft,
+  view,
+  stage,
+}) => {
+  await raft.open({ speed: 0 })
+  await raft.page.evaluate(
+    (text) => window.raft.scenario(text),
+    'cluster S1 S2 S3\nready\ntimeout S1',
+  )
+  await view.message('S1 to S2').hover()
+  await view.button('Drop S1 → S2').click()
+  await expect(view.message('S1 to S2')).toHaveCount(0)
+  await expect(view.button('Drop S1 → S2')).toHaveCount(0)
+
+  const { x, y } = await stage.between('S2', 'S3')
+  await raft.page.mouse.move(x, y)
+  await view.button('Cut S2–S3').click()
+  await expect(view.link('S2', 'S3')).toHaveText('Link S2–S3, cut')
+
+  await view.server('S2').hover()
+  await view.button('Crash S2').click()
+  await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
+  await view.button('Restart S2').click()
+  await expect(view.server('S2')).toHaveAttribute('data-role', 'follower')
+
+  await raft.page.mouse.move(0, 0)
+  await expect(view.button('Crash S2')).toHaveCount(0)
+})

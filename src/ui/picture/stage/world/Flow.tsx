@@ -9,6 +9,7 @@ import { divideOf } from '../../layout/divide'
 import { Flights } from '../../links/Flights'
 import { DrawnLine } from '../by-hand/DrawnLine'
 import { LineHint } from '../by-hand/LineHint'
+import { PointerOffer } from '../by-hand/PointerOffer'
 import { SideNotes } from '../by-hand/SideNotes'
 import { Halves } from '../Halves'
 import { Links } from '../../links/Links'
@@ -75,6 +76,7 @@ export function Flow() {
         </div>
         <DrawnLine />
         <ClientLetters />
+        <PointerOffer />
         <SelectionBar />
         <Flights Card={CardLoader} />
       </ViewportPortal>
