@@ -13,7 +13,7 @@ test.describe('a new visitor', () => {
     await expect(page).toHaveURL(/#\/learn$/)
     await view.pageLink('Sandbox').click()
     await expect(page).toHaveURL(/#\/sandbox$/)
-    await view.showPanel('Debug')
+    await view.showPanel('Step')
     await scenario.show()
     await expect(page).toHaveURL(/#\/debug\/scenario$/)
     // A dialog that was closed leaves no step behind.

@@ -36,7 +36,7 @@ test('a translated visit says what an English one says, on every page', async ({
   })
 
   await test.step('the sandbox, its panels and its dialogs', async () => {
-    await visits.both(({ view }) => view.act('More', 'The whole run in detail'), 'Debug')
+    await visits.both(({ view }) => view.act('More', 'The whole run in detail'), 'Breakpoints')
     await visits.both(({ view }) => view.command('put colour purple'), 'colour=purple')
     await visits.both(({ view }) => view.server('S1').press('Enter'), 'currentTerm')
     await visits.expectUntranslated('colour', 'purple', 'currentTerm')

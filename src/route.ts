@@ -29,11 +29,12 @@ export type Page =
   | WorkshopPage
   | LinkPage
 
-/** The panel in front, below the logs. */
+/** The tab in front, below the table. `next` is the tab *Step*. */
 export type DebugTab = (typeof debugTabs)[number]
 const debugTabs = [
   'story',
   'next',
+  'server',
   'breakpoints',
   'branches',
   'scenario',

@@ -20,7 +20,7 @@ export class ByHand {
   }
 
   async open(): Promise<void> {
-    await openDebuggerTab(this.page, 'Next events')
+    await openDebuggerTab(this.page, 'Step')
   }
 
   row(words: string | RegExp): Locator {

@@ -12,9 +12,6 @@ interface TabsProps<T extends string> {
   readonly onChoose: (id: T) => void
 }
 
-/** The tab that an arrow key has chosen. It may be drawn in another row, so it takes the focus again when it is drawn. */
-let tabToFocus: string | null = null
-
 /** A row of tabs with the keyboard pattern of ARIA: arrow keys move between them. */
 export function Tabs<T extends string>({
   name,
@@ -30,21 +27,14 @@ export function Tabs<T extends string>({
     const next = tabs[(place + step + tabs.length) % tabs.length]
     if (step === 0 || next === undefined) return
     event.preventDefault()
-    tabToFocus = next.id
     onChoose(next.id)
     event.currentTarget.querySelector<HTMLElement>(`#${name}-${next.id}`)?.focus()
-  }
-  const focusIfWanted = (tab: HTMLElement | null) => {
-    if (tab === null || tabToFocus !== chosen) return
-    tabToFocus = null
-    if (document.activeElement === document.body) tab.focus()
   }
   return (
     <div className={className} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
       {tabs.map(({ id, words }) => (
         <button
           key={id}
-          ref={id === chosen ? focusIfWanted : undefined}
           id={`${name}-${id}`}
           type="button"
           role="tab"

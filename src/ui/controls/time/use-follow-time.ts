@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'react'
 
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
-import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
@@ -21,9 +20,12 @@ export function useFollowTime(): void {
     before.current = shown
     // The user has not moved if time has only just been paused.
     if (shown === null || shown === was || (was === null && past === null)) return
-    const { selection } = viewStore.getState()
+    const { selection, selectionBehind } = viewStore.getState()
     const isThere = (event: number) => event === debugStore.getState().moment?.event
     if (selection?.type !== 'event' || isThere(selection.event)) return
-    select(viewStore, { type: 'event', event: shown })
+    const followed = { type: 'event', event: shown } as const
+    // A tab that the user has chosen stays in front.
+    const behind = selection === selectionBehind ? followed : selectionBehind
+    viewStore.setState({ selection: followed, selectionBehind: behind })
   }, [shown, past, debugStore, viewStore])
 }

@@ -97,7 +97,7 @@ it.each(views)(
       const box = find('[data-dock]').getBoundingClientRect()
       expect(Math.min(box.x, box.y, width - box.right, height - box.bottom)).toBeGreaterThan(-1)
       expect(box.height).toBeGreaterThan(200)
-      const others = '[data-stage], [aria-label=Tools], [role=grid] th, [aria-label=Panels]'
+      const others = '[data-stage], [aria-label=Tools], [role=grid] th, [role=tab], #tab-panel > *'
       const covered = [...document.querySelectorAll(others)].filter((other) => {
         const { left, top, right, bottom } = other.getBoundingClientRect()
         const across = Math.min(right, box.right) - Math.max(left, box.left)

@@ -15,37 +15,37 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { LinkTitle } from '../sharing/LinkTitle'
 import { StoryList } from '../story/StoryList'
-import { useHasDebugColumn } from './DebugColumn'
-import { debuggerTabs, Panel, Selected, usePanelSelection } from './panel-parts'
+import { Panel, Selected, ShownServer, usePanelSelection } from './panel-parts'
 import styles from './Panels.module.css'
 
-/** The story, and beside it one more panel, unless that has a column: the selection, or the one whose tab the user chose. */
+/** The pane below the table. A new selection brings its tab to the front, until the user chooses another tab. */
 export function Panels({ className }: { readonly className: string | undefined }) {
   const { cluster, viewStore } = useStores()
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
   const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
-  const hasColumn = useHasDebugColumn()
-  const selected = usePanelSelection()
-  const selection = hasColumn ? null : selected
-  const behind = useFrameStore(viewStore, (state) => state.selectionBehind)
-  const inFront = selection === behind ? null : selection
-  const chosen = hasColumn && panel !== 'story' ? 'next' : panel
-  const front = inFront === null ? chosen : 'selection'
-  const beside = hasColumn ? 'story' : front
+  const selection = usePanelSelection()
+  const typeInFront = useFrameStore(viewStore, (state) =>
+    state.selection === state.selectionBehind ? undefined : state.selection?.type,
+  )
+  const hasCard = typeInFront === 'message' && selection === null
+  const inFront = typeInFront === undefined ? null : selection
+  const front = hasCard ? 'story' : inFront === null ? panel : tabOfSelection[inFront.type]
   const tabs = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const list = tabs.current?.querySelector('[role=tablist]')
     const { route } = viewStore.getState()
     const isLinked = front === 'branches' && route.page === 'debug' && route.link !== null
     // Neither a tap on a server nor a link to a run must scroll the logs under the ring.
-    if (front === 'story' || front === 'selection' || isLinked)
-      list?.scrollTo({ left: front === 'story' ? 0 : list.scrollWidth })
+    const { selection: selected, selectionBehind } = viewStore.getState()
+    const isSelected = selected !== null && selected !== selectionBehind
+    if (front === 'story' || isSelected || isLinked)
+      list?.scrollTo({ left: front === 'story' || front === 'server' ? 0 : list.scrollWidth })
     else
       list?.querySelector(`#tab-${front}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [front, viewStore])
   function choose(tab: Tab['id']): void {
     if (tab === 'selection') viewStore.setState({ selectionBehind: null })
-    else showPanel(viewStore, hasColumn && tab === chosen ? 'story' : tab)
+    else showPanel(viewStore, tab)
     // On a phone, only the tabs are in view at first.
     tabs.current?.parentElement?.scrollIntoView({ block: 'nearest' })
   }
@@ -57,7 +57,7 @@ export function Panels({ className }: { readonly className: string | undefined }
           name="tab"
           label="Panels"
           className={styles.tabs}
-          tabs={tabsOf(hasColumn ? 'story' : panel, selection, hasChaos)}
+          tabs={tabsOf(panel, selection, hasChaos)}
           chosen={front}
           onChoose={choose}
         />
@@ -67,17 +67,25 @@ export function Panels({ className }: { readonly className: string | undefined }
         name="tab"
         chosen={front}
         className={styles.body}
-        data-tab={beside}
-        data-beside={beside !== 'story'}
+        data-tab={front}
+        data-beside={front !== 'story' || inFront !== null}
+        data-card={hasCard}
       >
-        <div className={styles.story}>
-          <LinkTitle className={styles.linkTitle} />
-          <Region name="The story">
-            <StoryList />
-          </Region>
-        </div>
-        {inFront !== null && <Selected selection={inFront} />}
-        {beside !== 'story' && beside !== 'selection' && <Panel name={beside} />}
+        {front === 'story' && (
+          <div className={styles.story}>
+            <LinkTitle className={styles.linkTitle} />
+            <Region name="The story">
+              <StoryList />
+            </Region>
+          </div>
+        )}
+        {front === 'server' ? (
+          <ShownServer />
+        ) : inFront !== null ? (
+          <Selected selection={inFront} />
+        ) : (
+          front !== 'story' && front !== 'selection' && <Panel name={front} />
+        )}
       </TabPanel>
     </aside>
   )
@@ -116,18 +124,35 @@ interface Tab {
   readonly words: string
 }
 
-/** The tabs above the panels. At first there are two, and the others come when they are needed. */
+const fixedTabs: readonly Tab[] = [
+  { id: 'story', words: 'Story' },
+  { id: 'next', words: 'Step' },
+  { id: 'server', words: 'Server' },
+  { id: 'breakpoints', words: 'Breakpoints' },
+  { id: 'branches', words: 'Branches' },
+  { id: 'scenario', words: 'Scenario' },
+]
+
+/** The tab that shows each kind of selection. The causes of an event stand beside the story. */
+const tabOfSelection = {
+  server: 'server',
+  event: 'story',
+  client: 'selection',
+  entry: 'selection',
+  link: 'selection',
+  message: 'selection',
+} as const satisfies Record<Selection['type'], Tab['id']>
+
+/** The fixed tabs, and after them those that come when they are needed. */
 function tabsOf(panel: DebugTab, selection: Selection | null, hasChaos: boolean): Tab[] {
-  const tabs: Tab[] = [{ id: 'story', words: 'Story' }]
-  if (debuggerTabs.some(({ id }) => id === panel)) tabs.push(...debuggerTabs)
-  else tabs.push({ id: 'next', words: 'Debug' })
+  const tabs = [...fixedTabs]
   if (panel === 'commands') tabs.push({ id: 'commands', words: 'Commands' })
   if (panel === 'chaos' || hasChaos) tabs.push({ id: 'chaos', words: 'Chaos' })
-  if (selection !== null) tabs.push({ id: 'selection', words: nameOf(selection) })
+  if (selection !== null && tabOfSelection[selection.type] === 'selection')
+    tabs.push({ id: 'selection', words: nameOf(selection) })
   return tabs
 }
 
 function nameOf(selection: Selection): string {
-  if (selection.type === 'server') return selection.server
   return selection.type === 'client' ? peerName(selection.client) : capital(selection.type)
 }

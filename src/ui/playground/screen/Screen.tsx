@@ -3,7 +3,6 @@ import { useEffect, useRef, type CSSProperties } from 'react'
 import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { healthOf } from '../../../playground/store/health-store'
-import { panelOf } from '../../../playground/store/navigate'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { Region, lazy } from '../../parts/Region'
@@ -19,7 +18,6 @@ import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { Tools } from '../sandbox/Tools'
 import { DemoLesson, LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
-import { DebugColumn, useHasDebugColumn } from './DebugColumn'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
 import { ScreenTitle } from './ScreenTitle'
@@ -33,8 +31,8 @@ const CompareView = lazy(async () => (await import('../compare/CompareView')).Co
 const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).ChaosSummary)
 
 /**
- * The sandbox: the stage with its tools, the logs with the panels, the debugger's column, and the time bar. Present is the same screen
- * without the panels. The style sheet arranges the parts for each size of window.
+ * The sandbox: the ring with its tools, the table with one pane below it, and the time bar. Present is the same screen
+ * without the pane. The style sheet arranges the parts for each size of window.
  */
 export function Screen() {
   return (
@@ -53,10 +51,8 @@ function Parts() {
   const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const view = useFrameStore(viewStore, (state) => state.stage)
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
-  const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
   const { isReplaying } = usePlayback()
   const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
-  const hasColumn = useHasDebugColumn()
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world).length)
   const variables: CSSProperties & Record<'--servers', number> = { '--servers': servers }
   const main = useRef<HTMLElement>(null)
@@ -73,14 +69,7 @@ function Parts() {
       <Region name="The time bar" area="foot">
         <Transport size={isPresenting ? 'present' : 'usual'} />
       </Region>
-      <main
-        ref={main}
-        className={styles.main}
-        style={variables}
-        data-view={view}
-        data-column={hasColumn}
-        data-front={isPresenting ? 'none' : panel}
-      >
+      <main ref={main} className={styles.main} style={variables} data-view={view}>
         <h1 className="vh">Raft playground</h1>
         <Summary />
         <div className={styles.stage} data-shown-view>
@@ -98,7 +87,7 @@ function Parts() {
         </div>
         {/* Compare shows logs of its own. */}
         {view !== 'compare' && (
-          <div className={styles.logs}>
+          <div className={styles.logs} data-table>
             <Region name="The logs">
               <Rows />
             </Region>
@@ -106,7 +95,6 @@ function Parts() {
         )}
         <div className={styles.dock} data-dock />
         {isPresenting ? <PresentCorner /> : <Panels className={styles.panels} />}
-        {hasColumn && <DebugColumn className={styles.column} />}
       </main>
     </div>
   )

@@ -12,7 +12,6 @@ import { Rows } from '../../picture/rows/Rows'
 import { StepMarks } from '../../picture/stage/world/StepMarks'
 import { useSteadyWorld } from '../inspector/use-steady-world'
 import { Tools } from '../sandbox/Tools'
-import { DebugColumn } from './DebugColumn'
 import { Panels } from './Panels'
 
 const scenario = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=1 @S1\nsettle\nheartbeat S1\nsettle'
@@ -51,11 +50,11 @@ const cases: readonly Case[] = [
   { name: 'the story', Part: panels, text: 'S1 wins' },
   {
     name: 'the breakpoints',
-    Part: () => createElement(DebugColumn, { className: undefined }),
+    Part: panels,
     text: 'Time pauses when',
     address: '#/debug/breakpoints',
   },
-  { name: 'the commands', Part: panels, text: 'S1 wins', address: '#/debug/commands' },
+  { name: 'the commands', Part: panels, text: 'put x=1', address: '#/debug/commands' },
   { name: 'the panel of an entry', Part: panels, text: 'Will it survive?', selection: entry },
   { name: 'the world of a panel', Part: SteadyPanel, text: 'S2 is up' },
 ]

@@ -69,9 +69,13 @@ function serversInView(): number {
   }).length
 }
 
-function stageBox(): readonly number[] {
-  const { x, y, width, height } = all('[data-stage]')[0]?.getBoundingClientRect() ?? new DOMRect()
+function boxOf(element: Element | undefined): readonly number[] {
+  const { x, y, width, height } = element?.getBoundingClientRect() ?? new DOMRect()
   return [x, y, width, height]
+}
+
+function stageBox(): readonly number[] {
+  return boxOf(all('[data-stage]')[0])
 }
 
 it.each([
@@ -87,22 +91,6 @@ it.each([
   expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(0)
   await page.getByRole('button', { name: '1 safety rule broken' }).click()
   await patiently(() => expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(1))
-})
-
-it('the arrow keys keep the focus on a tab that is drawn in another row', async () => {
-  const { viewStore } = await open('sandbox', 1280, 720)
-  showPanel(viewStore, 'branches')
-  await patiently(() => expect(all('#debug-branches')).toHaveLength(1))
-  document.querySelector<HTMLElement>('#debug-branches')?.focus()
-  await userEvent.keyboard('{ArrowRight}')
-  await patiently(() => expect(document.activeElement?.id).toBe('tab-scenario'))
-  await userEvent.keyboard('{ArrowLeft}')
-  await patiently(() => expect(document.activeElement?.id).toBe('debug-branches'))
-  await userEvent.keyboard('{ArrowLeft}')
-  await patiently(() => expect(all('#debug-breakpoints[aria-selected=true]')).toHaveLength(1))
-  await userEvent.keyboard('{ArrowLeft}')
-  await patiently(() => expect(all('#debug-next[aria-selected=true]')).toHaveLength(1))
-  expect(document.activeElement?.id).toBe('debug-next')
 })
 
 describe('a phone', () => {
@@ -158,7 +146,7 @@ describe('a phone', () => {
     )
     expect(wholeInView(logRows)).toBe(5)
     viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
-    await page.getByRole('tab', { name: 'S2' }).click()
+    await page.getByRole('tab', { name: 'Server' }).click()
     await patiently(() => expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1))
     expect(serversInView()).toBe(5)
   })
@@ -198,16 +186,29 @@ describe('the layout of the screen', () => {
   it.each([
     [1280, 720],
     [768, 1024],
-  ])('keeps the story and the logs in view beside a selection, at %i×%i', async (width, height) => {
-    const stores = await open('sandbox', width, height)
-    await crashOften(stores)
-    select(stores.viewStore, { type: 'server', server: s2 })
-    await patiently(() =>
-      expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('currentTerm'),
-    )
-    await patiently(() => expect(wholeInView(`${storyRows}[aria-current]`)).toBe(1))
+  ])('moves nothing for a tab or a selection, at %i×%i', async (width, height) => {
+    const { viewStore } = await open('sandbox', width, height)
+    await patiently(() => expect(wholeInView(logRows)).toBe(5))
+    await document.fonts.ready
+    const boxes = () => all('main > :not([data-dock], .vh)').map(boxOf)
+    const first = boxes()
+    for (const tab of ['next', 'server', 'breakpoints', 'branches', 'scenario', 'chaos'] as const) {
+      showPanel(viewStore, tab)
+      await patiently(() => expect(all(`[role=tabpanel][data-tab=${tab}]`)).toHaveLength(1))
+      expect(boxes()).toEqual(first)
+    }
+    select(viewStore, { type: 'server', server: s2 })
+    await patiently(() => expect(all('[aria-label=Inspector] h2')[0]?.textContent).toBe('S2'))
+    expect(boxes()).toEqual(first)
     expect(wholeInView(logRows)).toBe(5)
-    expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1)
+  })
+
+  it('gives the table 840×300 pixels at 1280×720', async () => {
+    await open('sandbox', 1280, 720)
+    await patiently(() => expect(all('[data-table] > *')).not.toEqual([]))
+    const [, , width, height] = boxOf(all('[data-table] > *')[0])
+    expect(width).toBeGreaterThanOrEqual(840)
+    expect(height).toBeGreaterThanOrEqual(300)
   })
 
   it.each([
@@ -227,8 +228,8 @@ describe('the layout of the screen', () => {
     async (stage) => {
       const { viewStore } = await open('sandbox', 1280, 720)
       viewStore.setState({ stage })
-      await page.getByRole('tab', { name: 'Debug' }).click()
-      await patiently(() => expect(all(`[data-view=${stage}] [role=tablist]`)).toHaveLength(2))
+      await page.getByRole('tab', { name: 'Step' }).click()
+      await patiently(() => expect(all(`[data-view=${stage}] [role=tablist]`)).toHaveLength(1))
       await document.fonts.ready
       for (const tabs of all('[role=tablist]')) expect(tabs.scrollWidth).toBe(tabs.clientWidth)
     },

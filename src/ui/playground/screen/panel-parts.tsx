@@ -1,6 +1,7 @@
-import { useEffect, useRef, type ComponentType } from 'react'
+import { useEffect, useMemo, useRef, type ComponentType } from 'react'
 
 import { get } from '../../../core/lib/persistent-map'
+import { leaderOf, serversOf } from '../../../core/world/queries'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
 import { Region, lazy } from '../../parts/Region'
@@ -10,7 +11,7 @@ import { cardStore } from '../../picture/message-card/card-store'
 import { SelectionPanel } from '../inspector/Inspector'
 import styles from './Panels.module.css'
 
-type PanelName = Exclude<DebugTab, 'story'>
+type PanelName = Exclude<DebugTab, 'story' | 'server'>
 
 const parts: Readonly<Record<PanelName, ComponentType>> = {
   next: lazy(async () => (await import('../debugger/NextSection')).NextSection),
@@ -20,14 +21,6 @@ const parts: Readonly<Record<PanelName, ComponentType>> = {
   commands: lazy(async () => (await import('../sandbox/CommandsPanel')).CommandsPanel),
   chaos: lazy(async () => (await import('../chaos/ChaosPanel')).ChaosPanel),
 }
-
-/** The tabs behind *Debug*. */
-export const debuggerTabs = [
-  { id: 'next', words: 'Next events' },
-  { id: 'breakpoints', words: 'Breakpoints' },
-  { id: 'branches', words: 'Branches' },
-  { id: 'scenario', words: 'Scenario' },
-] as const
 
 export function Panel({ name }: { readonly name: PanelName }) {
   const Part = parts[name]
@@ -53,7 +46,21 @@ export function Selected({ selection }: { readonly selection: Selection }) {
   )
 }
 
-/** The selection, unless its card on the stage shows it already. */
+/** The selected server. Without one it shows the leader, or else the first server. */
+export function ShownServer() {
+  const { clusterStore, viewStore } = useStores()
+  const selected = useFrameStore(viewStore, ({ selection }) =>
+    selection?.type === 'server' ? selection.server : null,
+  )
+  const usual = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? undefined : (leaderOf(world) ?? serversOf(world)[0]),
+  )
+  const server = selected ?? usual
+  const selection = useMemo(() => server && ({ type: 'server', server } as const), [server])
+  return selection && <Selected selection={selection} />
+}
+
+/** The selection, unless its card shows it already. */
 export function usePanelSelection(): Selection | null {
   const { clusterStore, viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) => state.selection)

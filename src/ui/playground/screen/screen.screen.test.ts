@@ -1,9 +1,10 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
-import { s1 } from '../../../core/server/testing/servers'
+import { s1, s2 } from '../../../core/server/testing/servers'
 import { nextEvents } from '../../../core/world/next-events'
 import { select } from '../../../playground/store/selection-store'
+import { drawn } from '../../app/testing/clock'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { Screen } from './Screen'
@@ -28,6 +29,7 @@ function parts(): string {
   return shown.map(([name]) => name).join(' ')
 }
 
+const tabs = ['Story', 'Step', 'Server', 'Breakpoints', 'Branches', 'Scenario']
 const frontTab = '[role=tab][aria-selected=true]'
 
 describe('the screen', () => {
@@ -40,53 +42,64 @@ describe('the screen', () => {
     await openApp('#/sandbox', { scenario, only, size: { width, height } })
     await becomes(parts, 'ring tools logs story')
     expect(textsOf(frontTab)).toEqual(['Story'])
-    expect(textsOf('[role=tab]')).toEqual(['Story', 'Debug'])
+    expect(textsOf('[role=tab]')).toEqual(tabs)
   })
 
   it.each([
-    ['#/debug', ['Debug', 'Next events']],
-    ['#/debug/breakpoints', ['Debug', 'Breakpoints']],
-    ['#/debug/branches', ['Debug', 'Branches']],
-    ['#/debug/scenario', ['Scenario']],
-    ['#/debug/commands', ['Commands']],
-    ['#/debug/chaos', ['Chaos']],
-  ])('opens %s with %s in front, and the story beside it', async (address, tabs) => {
+    ['#/debug', 'Step'],
+    ['#/debug/next', 'Step'],
+    ['#/debug/server', 'Server'],
+    ['#/debug/breakpoints', 'Breakpoints'],
+    ['#/debug/branches', 'Branches'],
+    ['#/debug/scenario', 'Scenario'],
+    ['#/debug/commands', 'Commands'],
+    ['#/debug/chaos', 'Chaos'],
+  ])('opens %s with %s in front, and without the story', async (address, tab) => {
     const app = await openApp(address, { scenario, only })
-    await seesTexts(frontTab, tabs)
-    await becomes(() => parts().startsWith('ring tools logs story'), true)
+    await seesTexts(frontTab, [tab])
+    await becomes(() => parts().startsWith('ring tools logs'), true)
+    expect(textsOf('[role=tab]')).toEqual([...new Set([...tabs, tab])])
+    expect(all(landmarks.story)).toEqual([])
     await app.press('Story')
     await becomes(parts, 'ring tools logs story')
     expect(location.hash).toBe('#/sandbox')
   })
 
-  it('has the next events and the selection in one column, which Debug opens and closes', async () => {
-    const app = await openApp('#/sandbox', { scenario, only })
-    const debug = await one('#tab-next')
-    await app.user.click(debug)
-    select(app.viewStore, { type: 'server', server: s1 })
-    await becomes(parts, 'ring tools logs story selection next')
-    const { world } = app.clusterStore.getState()
-    await seesTexts('[data-testid=shown-state]', [
-      `Event ${world?.count} commitIndex S1 0 S2 0 S3 0`,
-    ])
-    // A tab with the focus would take the arrow keys.
-    expect(document.activeElement).toBe(document.body)
-    await app.user.click(debug)
-    await seesTexts('[aria-label=Debugger]', [])
+  it.each([
+    ['the first server', 'cluster S1 S2 S3', 'S1'],
+    ['the leader', 'cluster S1 S2 S3\ntimeout S2\nsettle', 'S2'],
+  ])('shows %s under Server while no server is selected', async (_, run, server) => {
+    await openApp('#/debug/server', { scenario: run, only })
+    await seesTexts(`${landmarks.selection} h2`, [server])
   })
 
-  it('keeps a selection while another panel is in front, in a narrow window', async () => {
-    const app = await openApp('#/debug', { scenario, only, size: { width: 900, height: 760 } })
-    await becomes(parts, 'ring tools logs story next')
-    select(app.viewStore, { type: 'server', server: s1 })
+  it('shows a selected server under Server, and keeps it while another tab is in front', async () => {
+    const app = await openApp('#/debug', { scenario, only })
+    await becomes(parts, 'ring tools logs next')
+    select(app.viewStore, { type: 'server', server: s2 })
+    await becomes(parts, 'ring tools logs selection')
+    await seesTexts(frontTab, ['Server'])
+    expect(textsOf('[role=tab]')).toEqual(tabs)
+    await app.user.click(await one('#tab-breakpoints'))
+    await becomes(parts, 'ring tools logs breakpoints')
+    // A tab with the focus would take the arrow keys.
+    expect(document.activeElement).toBe(document.body)
+    await app.press('Server', await one('[role=tablist]'))
+    await seesTexts(`${landmarks.selection} h2`, ['S2'])
+  })
+
+  it('opens Why beside the story, and keeps Step in front while the user steps', async () => {
+    const app = await openApp('#/debug', { scenario: `${scenario}\nsettle`, only })
+    const event = app.clusterStore.getState().world?.count ?? 0
+    select(app.viewStore, { type: 'event', event })
     await becomes(parts, 'ring tools logs story selection')
-    await seesTexts(frontTab, ['S1'])
-    await app.press('Breakpoints')
-    await becomes(parts, 'ring tools logs story breakpoints')
-    await app.press('S1', await one('[role=tablist]'))
-    await becomes(parts, 'ring tools logs story selection')
-    await app.press('Clear the selection')
-    await becomes(parts, 'ring tools logs story breakpoints')
+    await app.press('Step', await one('[role=tablist]'))
+    await becomes(parts, 'ring tools logs next')
+    const selected = app.viewStore.getState().selection
+    await app.cluster.goTo(6)
+    await becomes(() => app.viewStore.getState().selection === selected, false)
+    await drawn()
+    expect(textsOf(frontTab)).toEqual(['Step'])
   })
 
   it('shows a message on its card alone, and in a panel where there is no ring', async () => {
@@ -102,7 +115,7 @@ describe('the screen', () => {
     expect(app.requests).toEqual([{ type: 'hold', message: flying.id }])
     await app.press('View: Ring')
     await app.press('History')
-    await becomes(parts, 'tools logs story selection')
+    await becomes(parts, 'tools logs selection')
     await sees('S1 to S', await one(landmarks.selection))
     expect(textsOf(landmarks.selection).join()).not.toContain(flying.id)
   })
