@@ -6,13 +6,8 @@ import { useFrameStore } from '../../parts/use-frame-store'
 
 /** While an event is selected, moving through the run selects the event that is shown. */
 export function useFollowTime(): void {
-  const { clusterStore, debugStore, viewStore } = useStores()
-  const past = useFrameStore(debugStore, ({ moment }) =>
-    moment === null ? null : (mainOf(moment.recent)?.event ?? moment.event),
-  )
-  const latest = useFrameStore(clusterStore, ({ world, lately }) =>
-    world?.perMille === 0 ? (mainOf(lately)?.event ?? null) : null,
-  )
+  const { debugStore, viewStore } = useStores()
+  const { past, latest } = useMainEvents()
   const shown = past ?? latest
   const before = useRef(shown)
   useEffect(() => {
@@ -28,4 +23,21 @@ export function useFollowTime(): void {
     const behind = selection === selectionBehind ? followed : selectionBehind
     viewStore.setState({ selection: followed, selectionBehind: behind })
   }, [shown, past, debugStore, viewStore])
+}
+
+/** The event that led to the shown moment, not counting its write or a hash after it. Null while time runs. */
+export function useShownEvent(): number | null {
+  const { past, latest } = useMainEvents()
+  return past ?? latest
+}
+
+function useMainEvents(): Readonly<Record<'past' | 'latest', number | null>> {
+  const { clusterStore, debugStore } = useStores()
+  const past = useFrameStore(debugStore, ({ moment }) =>
+    moment === null ? null : (mainOf(moment.recent)?.event ?? moment.event),
+  )
+  const latest = useFrameStore(clusterStore, ({ world, lately }) =>
+    world?.perMille === 0 ? (mainOf(lately)?.event ?? null) : null,
+  )
+  return { past, latest }
 }

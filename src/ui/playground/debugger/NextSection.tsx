@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 
 import { isInPast } from '../../../playground/debug/debugger'
-import { count, grouped } from '../../../core/explain/words'
+import { count } from '../../../core/explain/words'
 import { fromMs } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import { nextEvents, type NextEvent } from '../../../core/world/next-events'
@@ -37,10 +37,7 @@ export function NextSection() {
   const { perform, problem } = usePerform()
   return (
     <section aria-labelledby="next-title">
-      <h2 id="next-title" className="vh">
-        Next events
-      </h2>
-      {world !== null && <ShownState world={world} />}
+      <h2 id="next-title">Next events</h2>
       {world !== null && (
         <span className={`kicker ${styles.unit}`} aria-hidden="true">
           ms
@@ -56,21 +53,6 @@ export function NextSection() {
       )}
       <Problem text={problem} />
     </section>
-  )
-}
-
-/** The number of the shown event, and each server's commitIndex after it. */
-function ShownState({ world }: { readonly world: World }) {
-  return (
-    <div className={styles.state} data-testid="shown-state">
-      <b>Event {grouped(world.count)}</b> <span>commitIndex</span>
-      {Object.values(world.servers).map(({ id, server }) => (
-        <span key={id}>
-          {` ${id} `}
-          <b>{server?.raft.commitIndex ?? '–'}</b>
-        </span>
-      ))}
-    </div>
   )
 }
 

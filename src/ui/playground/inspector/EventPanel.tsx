@@ -27,11 +27,17 @@ import { useEvent, type SeenEvent } from './use-event'
 /** The panel shows at most this many received messages, and this many “Go to sending” buttons. */
 const mostMessages = 3
 
+interface EventPanelProps {
+  readonly event: number
+  /** Whether to show the rules and the changed state. */
+  readonly hasRules: boolean
+}
+
 /**
  * One event: what happened, the rules that decided it, the changed state, its cause, and the messages that it
  * sent.
  */
-export function EventPanel({ event }: { readonly event: number }) {
+export function EventPanel({ event, hasRules }: EventPanelProps) {
   const { debugStore } = useStores()
   const read = useEvent(event)
   const [last, setLast] = useState(read)
@@ -55,15 +61,14 @@ export function EventPanel({ event }: { readonly event: number }) {
       </>
     )
   }
-  return <Told seen={seen} />
+  return <Told seen={seen} hasRules={hasRules} />
 }
 
-function Told({ seen }: { readonly seen: SeenEvent }) {
+function Told({ seen, hasRules }: { readonly seen: SeenEvent; readonly hasRules: boolean }) {
   const { step, before } = seen
   const { event, applied } = step
   const id = serverOf(step)
   const term = id === null ? undefined : applied.world.servers[id]?.server?.raft.currentTerm
-  const boxes = figure2(step, before)
   const more = applied.taken.length - mostMessages
   return (
     <>
@@ -75,7 +80,7 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
         <Subjects seen={seen} />
       </CauseChain>
       <EventActions seen={seen} />
-      <WhySection boxes={boxes} />
+      {hasRules && <WhySection boxes={figure2(step, before)} />}
       {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
         <Section
           key={message}
@@ -86,7 +91,7 @@ function Told({ seen }: { readonly seen: SeenEvent }) {
         </Section>
       ))}
       {more > 0 && <p className={panel.note}>And {more} more messages in the same step.</p>}
-      <ChangesSection seen={seen} />
+      {hasRules && <ChangesSection seen={seen} />}
       <SentSection seen={seen} />
       {applied.divergence !== null && <p className={panel.problem}>{applied.divergence}</p>}
     </>

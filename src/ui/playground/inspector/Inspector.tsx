@@ -20,22 +20,28 @@ export function Inspector() {
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const hasWorld = useFrameStore(clusterStore, (state) => state.world !== null)
   if (selection === null || !hasWorld) return <StoryList />
-  return <SelectionPanel selection={selection} />
+  return <SelectionPanel selection={selection} hasRules />
+}
+
+interface SelectionProps {
+  readonly selection: Selection
+  /** Whether an event shows its rules and changes. The sandbox has them under *Step*. */
+  readonly hasRules?: boolean
 }
 
 /** What is selected, with its buttons and its latest events. */
-export function SelectionPanel({ selection }: { readonly selection: Selection }) {
+export function SelectionPanel({ selection, hasRules = false }: SelectionProps) {
   return (
     <div className={panel.panel}>
       <Region key={keyOf(selection)} name="The selection">
-        <Selected selection={selection} />
+        <Selected selection={selection} hasRules={hasRules} />
       </Region>
       <EventsAt key={`events ${JSON.stringify(selection)}`} selection={selection} />
     </div>
   )
 }
 
-function Selected({ selection }: { readonly selection: Selection }) {
+function Selected({ selection, hasRules }: Required<SelectionProps>) {
   switch (selection.type) {
     case 'server':
       return <ServerPanel id={selection.server} />
@@ -48,7 +54,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
     case 'client':
       return <ClientPanel selection={selection} />
     case 'event':
-      return <EventPanel event={selection.event} />
+      return <EventPanel event={selection.event} hasRules={hasRules} />
   }
 }
 

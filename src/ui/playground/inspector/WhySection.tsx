@@ -12,7 +12,6 @@ const glance = 4
 /** The lines of Figure 2 that were executed, with the values of their conditions. */
 export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
   if (boxes.length === 0) return null
-  const isDeciding = ({ lines }: RuleBox) => lines.some(({ decides }) => decides)
   const isLong = boxes.length > glance && boxes.some(isDeciding)
   const shown = isLong ? boxes.filter(isDeciding) : boxes
   const folded = isLong ? boxes.filter((box) => !isDeciding(box)) : []
@@ -42,6 +41,34 @@ export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
   )
 }
 
+/**
+ * The same rules for a low pane. One box is open: the first that decided about a message, or else the first that decided
+ * anything. The others are folded, and the fold names them.
+ */
+export function DecidingRules({ boxes }: { readonly boxes: readonly RuleBox[] }) {
+  const deciding = boxes.filter(isDeciding)
+  const candidates = deciding.length > 0 ? deciding : boxes
+  const main = candidates.find(({ about }) => about !== null) ?? candidates[0]
+  const others = boxes.filter((box) => box !== main)
+  return (
+    <div className={styles.low}>
+      {main !== undefined && <Box box={{ ...main, about: null }} />}
+      {others.length > 0 && (
+        <details>
+          <summary>Also: {[...new Set(others.map(({ title }) => title))].join(', ')}</summary>
+          {others.map((box, i) => (
+            <Box key={`${box.title} ${i}`} box={box} />
+          ))}
+        </details>
+      )}
+    </div>
+  )
+}
+
+function isDeciding({ lines }: RuleBox): boolean {
+  return lines.some(({ decides }) => decides)
+}
+
 function Box({ box }: { readonly box: RuleBox }) {
   const { title, source, about, lines } = box
   return (
@@ -63,7 +90,7 @@ function RuleRow({ line }: { readonly line: RuleLine }) {
   const { text, section, state, evaluated, decides } = line
   return (
     <li data-state={state} data-decides={decides}>
-      <p>
+      <p title={text}>
         {decides && <span className="vh">Deciding rule: </span>}
         {text} {section !== null && <small className="fine-print">({section})</small>}
       </p>

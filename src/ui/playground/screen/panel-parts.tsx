@@ -14,7 +14,7 @@ import styles from './Panels.module.css'
 type PanelName = Exclude<DebugTab, 'story' | 'server'>
 
 const parts: Readonly<Record<PanelName, ComponentType>> = {
-  next: lazy(async () => (await import('../debugger/NextSection')).NextSection),
+  next: lazy(async () => (await import('../debugger/StepPanel')).StepPanel),
   breakpoints: lazy(async () => (await import('../debugger/StopWhen')).StopWhen),
   branches: lazy(async () => (await import('../debugger/BranchesSection')).BranchesSection),
   scenario: lazy(async () => (await import('../scenarios/ScenarioPanel')).ScenarioPanel),
