@@ -99,6 +99,23 @@ describe('a phone', () => {
     expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
   })
 
+  it.each([
+    [360, 640],
+    [390, 664],
+    [390, 720],
+  ])('has the command field and the tools in view, at %i×%i', async (width, height) => {
+    await open('sandbox', width, height)
+    await patiently(() => expect(wholeInView('#command-line, [aria-label=Tools]')).toBe(2))
+  })
+
+  // Text of twice the size makes a window of 1280×800 this small.
+  it('on its side leaves room for a command beside Step', async () => {
+    const { viewStore } = await open('sandbox', 640, 400)
+    showPanel(viewStore, 'next')
+    await patiently(() => expect(all('[role=tabpanel][data-tab=next]')).toHaveLength(1))
+    expect(all('#command-line')[0]?.clientWidth).toBeGreaterThan(120)
+  })
+
   it('on its side shows all three lines of a long sentence', async () => {
     const { cluster } = await open('sandbox', 844, 390)
     await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
