@@ -13,9 +13,9 @@ import { departuresIn } from './departures'
 import { NextSection } from './NextSection'
 import styles from './StepPanel.module.css'
 
-/** The rows of fields and changes that fit into the pane of a laptop. Further changes are folded. */
-const mostRows = 11
-/** A change with more characters than this takes two rows. */
+/** The rows of fields and changes that fit into the pane of a laptop, also below a heading of two lines. Further changes are folded. */
+const mostRows = 10
+/** The characters that surely fit into a row, besides the arrow. */
 const rowLength = 26
 
 /** The tab *Step*: the shown event's message and changes, the rules that decided it, and what can happen next. */
@@ -93,10 +93,11 @@ function changesThatFit(changes: readonly Change[], rows: number): readonly Chan
 }
 
 function rowsOf(changes: readonly Change[]): number {
-  const long = changes.filter(
-    ({ name, before, after }) => (name + before + after).length > rowLength,
-  )
-  return changes.length + long.length
+  return changes.reduce((rows, { name, before, after }) => {
+    const values = before.length + after.length
+    // Values that don't fit beside their name stand below it.
+    return rows + 1 + (name.length + values > rowLength ? Math.ceil(values / rowLength) : 0)
+  }, 0)
 }
 
 function Changes({ changes }: { readonly changes: readonly Change[] }) {

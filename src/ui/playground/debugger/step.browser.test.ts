@@ -4,13 +4,14 @@ import { expect, it, onTestFinished } from 'vitest'
 import { page } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
+import type { RaftNode, ServerId } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { sampleHeader } from '../../../core/world/testing/sample-world'
 import { debugPage } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { App } from '../../app/App'
 import '../../parts/base.css'
-import { StoresContext, openStores } from '../../parts/stores'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import '../../parts/tokens.css'
 
 const textOf = (selector: string) => document.querySelector(selector)?.textContent
@@ -34,6 +35,16 @@ async function openStep() {
   return stores
 }
 
+/** Takes one event after the other until a server's state fits. A breakpoint's band would make the pane lower. */
+async function stepUntil(stores: Stores, id: ServerId, fits: (raft: RaftNode) => boolean) {
+  for (;;) {
+    const raft = stores.clusterStore.getState().world?.servers[id]?.server?.raft
+    if (raft !== undefined && fits(raft)) return
+    await stores.cluster.request({ type: 'step' })
+    await new Promise(requestAnimationFrame)
+  }
+}
+
 function expectNoScrolling(): void {
   for (const selector of [facts, rules, '#tab-panel > *']) {
     const box = document.querySelector(selector) ?? expect.unreachable()
@@ -42,9 +53,10 @@ function expectNoScrolling(): void {
 }
 
 it('shows the message, the deciding line, the changes and what is next, without a selection', async () => {
-  const { cluster, viewStore } = await openStep()
+  const stores = await openStep()
+  const { cluster, viewStore } = stores
   await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
-  await cluster.runUntil({ type: 'predicate', text: 'S2.votedFor == S1' })
+  await stepUntil(stores, s2, ({ votedFor }) => votedFor === s1)
   await patiently(() => expect(textOf(`${facts} h2`)).toBe(`RequestVote ${s1} to ${s2}`))
   expect(textOf(facts)).toContain('votedFornull → S1')
   expect(textOf(`${rules} li[data-decides=true]`)).toContain('granted')
@@ -53,9 +65,9 @@ it('shows the message, the deciding line, the changes and what is next, without 
 })
 
 it('says where an option departs from Figure 2', async () => {
-  const { cluster } = await openStep()
-  await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
-  await cluster.runUntil({ type: 'predicate', text: 'leaders == 1' })
+  const stores = await openStep()
+  await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+  await stepUntil(stores, s1, ({ role }) => role.type === 'leader')
   await patiently(() => expect(textOf(rules)).toContain('Unlike Figure 2, a new leader appends'))
   expectNoScrolling()
 })
