@@ -71,24 +71,35 @@ export function Panels({ className }: { readonly className: string | undefined }
         data-beside={front !== 'story' || inFront !== null}
         data-card={hasCard}
       >
-        {front === 'story' && (
-          <div className={styles.story}>
-            <LinkTitle className={styles.linkTitle} />
-            <Region name="The story">
-              <StoryList />
-            </Region>
-          </div>
-        )}
-        {front === 'server' ? (
-          <ShownServer />
-        ) : inFront !== null ? (
-          <Selected selection={inFront} />
-        ) : (
-          front !== 'story' && front !== 'selection' && <Panel name={front} />
-        )}
+        {front === 'story' && <Story />}
+        <Content tab={front} selection={inFront} />
       </TabPanel>
     </aside>
   )
+}
+
+function Story() {
+  return (
+    <div className={styles.story}>
+      <LinkTitle className={styles.linkTitle} />
+      <Region name="The story">
+        <StoryList />
+      </Region>
+    </div>
+  )
+}
+
+interface ContentProps {
+  readonly tab: Tab['id']
+  /** The selection, if it is in front. */
+  readonly selection: Selection | null
+}
+
+/** What a tab shows, apart from the story. */
+function Content({ tab, selection }: ContentProps) {
+  if (tab === 'server') return <ShownServer />
+  if (selection !== null) return <Selected selection={selection} />
+  return tab === 'story' || tab === 'selection' ? null : <Panel name={tab} />
 }
 
 const viewWords: Readonly<Record<StageView, string>> = {
