@@ -51,6 +51,7 @@ async function play({ raft }: OpenedSite, lines: string): Promise<void> {
 }
 
 function flaws(): readonly string[] {
-  expect(first('[aria-label=Logs]').querySelector('[data-words] > *')).not.toBeNull()
+  // On a phone, the entries may take all the room of the words.
+  expect(first('[aria-label=Logs]').querySelector('[data-words] > *, [data-entry]')).not.toBeNull()
   return overprintsIn(document.body)
 }

@@ -14,7 +14,7 @@ import type { Aside, Piece } from './logs-model'
 import { RowMarks, type RowMarksProps } from './RowMarks'
 import { StateCells } from './StateCells'
 import type { Grid } from './use-grid'
-import { roomAfterLog, roomUnderRole, Words } from './Words'
+import { roomAfterLog, roomAtRole, wholeText, Words } from './Words'
 
 interface LogRowProps {
   readonly grid: Grid
@@ -36,7 +36,7 @@ export function LogRow(props: LogRowProps) {
   const tintOf = useTintOf()
   const hasTerms = usePicture().parts.has('terms')
   const tint = row.role === 'down' ? 0 : tintOf(hasTerms ? (row.term ?? 0) : 1)
-  const underRole = roomUnderRole(grid)
+  const atRole = roomAtRole(grid, row)
   const marksAtStart = row.matchIndex === 0 && <RowMarks {...marksIn(row, 0, 0)} />
   return (
     <tr
@@ -62,7 +62,8 @@ export function LogRow(props: LogRowProps) {
           id={id}
           state={row.state}
           columns={layout.stateColumns}
-          words={underRole !== null && <Words {...props} room={underRole} isOneLine />}
+          words={atRole !== null && <Words {...props} room={atRole} isOneLine />}
+          title={row.words && wholeText(row.words)}
           marks={marksAtStart}
         />
       )}
@@ -72,7 +73,7 @@ export function LogRow(props: LogRowProps) {
         <td role="gridcell" className={styles.aside} data-aside={id}>
           <div>
             {row.aside && <Ghosts {...row.aside} grid={grid} />}
-            {underRole === null && (
+            {atRole === null && (
               <Words {...props} room={roomAfterLog(grid, row, props.role !== undefined)} />
             )}
           </div>

@@ -9,20 +9,22 @@ interface StateCellsProps {
   readonly id: string
   readonly state: RowState
   readonly columns: readonly StateColumn[]
-  /** Stand below the role. */
+  /** Stand with the role. The tooltip has all of them. */
   readonly words: ReactNode
+  readonly title: string | undefined
   /** Stand at the end of the last cell, which is before the first entry. */
   readonly marks: ReactNode
 }
 
 /** A server's role, term, vote and commit index. What the step has changed is marked. */
-export function StateCells({ id, state, columns, words, marks }: StateCellsProps) {
+export function StateCells({ id, state, columns, words, title, marks }: StateCellsProps) {
   return columns.map(({ name }, i) => (
     <td
       key={name}
       role="gridcell"
       aria-colindex={i + 2}
       className={styles.cell}
+      title={title || undefined}
       data-row={id}
       data-field={name}
     >

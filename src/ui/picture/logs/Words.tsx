@@ -5,22 +5,22 @@ import type { Size } from '../../parts/use-size'
 import { fitWords } from './fit-words'
 import { asideWidth } from './log-columns'
 import styles from './LogGrid.module.css'
-import { wordsFont } from './log-layout'
+import { smallWidth, wordsFont } from './log-layout'
 import type { RowModel, RowWords } from './logs-model'
 import type { Grid } from './use-grid'
 
 /** The space before the words, in pixels. */
 const wordsMargin = 10
 
-/** Short logs leave at least this much room after them, in units of the font. Whole phrases fit there. */
-const roomForPhrases = 13
+/** The words stay after the logs while these leave so much room, in units of the font. */
+const roomAfterLogs = { stacked: 13, flat: 7 }
 
-/** One line below the role, for when the entries need the room after the log. Null if the words stand there. */
-export function roomUnderRole({ layout, aside }: Grid): Size | null {
-  const role = layout.stateColumns.find(({ name }) => name === 'role')
-  const staysAfterLog = layout.form === 'flat' || aside >= roomForPhrases * layout.font
-  if (role === undefined || staysAfterLog) return null
-  return { width: role.width, height: wordsFont(layout) }
+/** One line below the role, or beside it in a low row, for when the entries need the room after the log. Null if the words stand there. */
+export function roomAtRole({ layout, aside }: Grid, { state }: RowModel): Size | null {
+  const column = layout.stateColumns.find(({ name }) => name === 'role')
+  if (column === undefined || aside >= roomAfterLogs[layout.form] * layout.font) return null
+  const role = layout.form === 'flat' ? smallWidth(`${state?.role} `, layout) : 0
+  return { width: column.width - role, height: wordsFont(layout) }
 }
 
 /** In one short line, a count says what is counted. Its seats show the number. */
@@ -68,4 +68,9 @@ export function Words({ row, grid, room, isOneLine = false }: WordsProps) {
 /** A role and its timer take about half of a row. */
 export function roleWidth({ aside, layout }: Grid): number {
   return Math.min(Math.round(0.52 * aside), 20 * layout.font)
+}
+
+/** All the words, also those that the row has no room for. */
+export function wholeText({ counts, phrases }: RowWords): string {
+  return [...counts, ...phrases].map(({ text }) => text).join(', ')
 }

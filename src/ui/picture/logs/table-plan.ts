@@ -21,7 +21,7 @@ const wantedColumns = { whole: 13, newest: 10, narrow: 6 }
 /** A command is left out if fewer of its letters fit. With the usual number, a no-op and a session have their names too. */
 const letterCounts = { least: 4, usual: 5.5 }
 /** In pixels. A lower row has no room for a command below its term, or for words below its role. */
-const leastStackedHeight = 35
+const leastStackedHeight = 33
 /** In units of the font: the usual width of a cell without a command, and those of the columns before the log. */
 const termCellWidth = 2.6
 const stateWidths = { role: 9.8, term: 2.7, vote: 2.7, commit: 3.9 }
@@ -89,7 +89,7 @@ function measure({ content, rows }: LogsModel, room: Size): LogLayout {
   const gap = Math.round(font / 4)
   const narrow = Math.ceil((0.63 * content.termLength + 0.65) * font) + gap
   // The marks of matchIndex and nextIndex stand below the cell.
-  const forMarks = Math.max(4, Math.round(rowHeight / 5))
+  const forMarks = Math.max(4, Math.floor(rowHeight / 6))
   return {
     ...usual,
     form: rowHeight < leastStackedHeight ? 'flat' : 'stacked',

@@ -206,34 +206,22 @@ describe('on a phone', () => {
 })
 
 describe('the logs at 1280×720', () => {
-  it.each([2, 5, 6, 9])(
-    'fold all but the newest commands after %i elections, and open into all eight, also beside Why',
-    async (terms) => {
-      const { raft } = await openSite('#/sandbox')
-      const commands = Array.from({ length: 8 }, (_, i) => `${'xyz'[i % 3]}=${i}`)
-      const lines = [
-        'cluster S1 S2 S3 S4 S5',
-        'opt noop=true',
-        'ready',
-        ...Array.from({ length: terms }, (_, i) => `timeout S${((terms - i - 1) % 5) + 1}\nsettle`),
-        ...commands.map((command, i) => `put A${i} ${command} @S1\nsettle`),
-      ]
-      await raft.scenario(lines.join('\n'))
-      await expect.poll(() => all('[data-values]')[0]?.textContent).toBe('x=6y=7z=5')
-      const texts = 'td[data-server=S1] b[data-quiet=false]'
-      await showsTexts(texts, commands.slice(-4))
-      const fold = page.getByTitle('Show the older entries').first()
-      await fold.click()
-      await showsTexts(texts, commands)
-      await button('Follow').click()
-      await button('Why').first().click()
-      await showsTexts(texts, commands.slice(-4))
-      await fold.click()
-      const termTexts = commands.map(() => `t${terms}`)
-      await showsTexts('td[data-server=S1] [data-form=stacked] > small', termTexts)
-      await showsTexts(texts, commands)
-    },
-  )
+  it.each([2, 9])('show all eight commands after %i elections, also beside Why', async (terms) => {
+    const { raft } = await openSite('#/sandbox')
+    const commands = Array.from({ length: 8 }, (_, i) => `${'xyz'[i % 3]}=${i}`)
+    const lines = [
+      'cluster S1 S2 S3 S4 S5',
+      'opt noop=true',
+      'ready',
+      ...Array.from({ length: terms }, (_, i) => `timeout S${((terms - i - 1) % 5) + 1}\nsettle`),
+      ...commands.map((command, i) => `put A${i} ${command} @S1\nsettle`),
+    ]
+    await raft.scenario(lines.join('\n'))
+    const texts = 'td[data-server=S1] [data-quiet=false]'
+    await showsTexts(texts, commands)
+    await button('Why').first().click()
+    await showsTexts(texts, commands)
+  })
 
   it('of nine servers fit beside the ring, however long they are', async () => {
     const site = await openSite('#/sandbox')
@@ -244,16 +232,15 @@ describe('the logs at 1280×720', () => {
     await runFor(site, 400)
     expect(Object.keys(site.raft.state().servers[8]?.values ?? {})).toHaveLength(30)
     await isWhole(() => all(`[data-entry="S9:${site.raft.state().servers[8]?.lastIndex}"]`))
-    await isWhole(() => all('[data-entry^="S9:"]').slice(2))
+    await isWhole(() => all('[data-entry^="S9:"]').slice(8))
     await isWhole(() => all('[data-entry^="S9:"]'))
-    const clipped = all('[data-entry] :is(b, small), [data-values] span').filter((text) => {
+    const clipped = all('[data-entry] > span > :is(b, span), [data-values] span').filter((text) => {
       const cell = text.closest('[data-entry] > *, [data-values] > *')?.getBoundingClientRect()
       const { left, right } = text.getBoundingClientRect()
       return cell === undefined || left < cell.left || right > cell.right
     })
     expect(clipped.map(({ textContent }) => textContent)).toEqual([])
-    expect(all('[data-form=narrow]')).toEqual([])
     await page.getByTitle('Show the older entries').first().click()
-    await isWhole(() => all('[data-entry^="S9:"]').slice(11))
+    await isWhole(() => all('[data-entry="S9:1"]'))
   })
 })

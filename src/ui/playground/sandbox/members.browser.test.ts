@@ -48,7 +48,7 @@ function all(selector: string): readonly HTMLElement[] {
 /** Clicks the element with this name once it exists. */
 async function click(name: string, within = 'body'): Promise<void> {
   const find = () => {
-    const named = all(`${within} :is(button, label)`).find(
+    const named = all(`${within} :is(button, label, summary)`).find(
       ({ textContent, ariaLabel }) => textContent.trim() === name || ariaLabel === name,
     )
     if (named === undefined) throw new Error(`no ${name}`)
@@ -86,7 +86,8 @@ describe('a change of members', () => {
       'outside',
       'outside',
     ])
-    expect(text('[data-words=S5], [data-words=S6]')).toEqual([
+    const roleCells = all('[data-field=role]:is([data-row=S5], [data-row=S6])')
+    expect(roleCells.map(({ title }) => title)).toEqual([
       expect.stringContaining('voter in S1’s log'),
       expect.stringContaining('learner in S1’s log'),
     ])
@@ -149,6 +150,7 @@ describe('a change of members', () => {
 describe('a disk', () => {
   it('suffers in a crash what was chosen', async () => {
     all('button[data-server="S2"]')[0]?.click()
+    await click('More', '[aria-label=Inspector]')
     await click('Crash with this fault')
     const select = all('select[aria-label="Disk fault"]')[0]
     if (!(select instanceof HTMLSelectElement)) throw new Error('no choice')
