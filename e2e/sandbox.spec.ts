@@ -41,6 +41,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(lost).toHaveCount(0)
 
   await view.clickBackground()
+  await view.showPanel('Story')
   const replacement = view.eventRows(new RegExp(`${old.id}.* replaces? `))
   await replacement.click()
   await raft.until(({ mode }) => mode === 'review')
@@ -53,6 +54,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(view.sentence).toHaveText(sentence)
   await expect(lost).toBeInViewport()
   await expect(replacement).toBeVisible()
+  await view.showPanel('Commands')
   await expect(commands).toHaveCount(3)
 
   await view.sendTo(rival.id)

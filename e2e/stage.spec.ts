@@ -88,7 +88,8 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   stage,
   view,
 }) => {
-  await raft.page.setViewportSize({ width: 1280, height: 720 })
+  // In a wider window, the whole log fits.
+  await raft.page.setViewportSize({ width: 870, height: 800 })
   await raft.open({ speed: 0 })
   const commands = Array.from({ length: 8 }, (_, i) => `x=${i}`)
   const lines = [
@@ -112,7 +113,9 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   const firstIndexes = await stage.dragAlongLogStrip()
   expect(firstIndexes).toEqual(firstIndexes.toSorted((a, b) => a - b))
   expect(new Set(firstIndexes).size).toBeGreaterThan(2)
-  // This event has two boxes of rules with the same title.
+  expect(await view.axe()).toEqual([])
+  await view.showPanel('Step')
+  await expect(raft.page.getByRole('region', { name: 'Rules' })).toBeVisible()
   expect(await view.axe()).toEqual([])
 })
 

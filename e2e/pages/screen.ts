@@ -33,7 +33,7 @@ export class Screen {
   private readonly stage: Locator
 
   constructor(page: Page) {
-    const stage = page.getByRole('group', { name: 'Servers' })
+    const stage = page.getByRole('group', { name: 'Servers', exact: true })
     this.page = page
     this.stage = stage
     this.servers = stage.getByRole('button', { name: /^S\d, / })
