@@ -54,7 +54,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(view.sentence).toHaveText(sentence)
   await expect(lost).toBeInViewport()
   await expect(replacement).toBeVisible()
-  await view.showPanel('Commands')
+  await view.choose('More', 'Commands and their results')
   await expect(commands).toHaveCount(3)
 
   await view.sendTo(rival.id)

@@ -110,7 +110,7 @@ function Rules({ seen: { step, before } }: { readonly seen: SeenEvent }) {
   const departures = departuresIn(step)
   return (
     <section className={styles.column} aria-label="Rules" tabIndex={0}>
-      <h2 className="vh">Rules</h2>
+      <h3 className="vh">Rules</h3>
       {boxes.length === 0 ? (
         <p className={styles.note}>{describeStep(step)}</p>
       ) : (
