@@ -68,15 +68,15 @@ test('a line across the ring is a partition, and one beside it is nothing', asyn
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true })
 
-  test('a finger draws a line down the ring, and a tap still selects', async ({
+  test('a finger draws a line from side to side, and a tap still selects', async ({
     raft,
     view,
     stage,
   }) => {
     await raft.open({ speed: 0 })
     await expect(view.text('Draw a line across the ring')).toBeVisible()
-    await stage.drawLine(await stage.between('S1', 'S2'), await stage.between('S3', 'S4'), 'finger')
-    await expect(view.headline).toContainText('partitioned: S1 S4 S5 | S2 S3')
+    await stage.drawLine(await stage.between('S4', 'S5'), await stage.between('S2', 'S3'), 'finger')
+    await expect(view.headline).toContainText('partitioned: S1 S2 S5 | S3 S4')
     const { x, y } = await stage.between('S4', 'S5')
     await raft.page.touchscreen.tap(x, y)
     await expect(view.button('Cut: this link')).toBeVisible()
@@ -88,8 +88,7 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   stage,
   view,
 }) => {
-  // In a wider window, the whole log fits.
-  await raft.page.setViewportSize({ width: 870, height: 800 })
+  await raft.page.setViewportSize({ width: 1280, height: 720 })
   await raft.open({ speed: 0 })
   const commands = Array.from({ length: 8 }, (_, i) => `x=${i}`)
   const lines = [
@@ -107,15 +106,14 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   for (const [i, key] of ['Home', 'ArrowRight'].entries()) {
     await strip.press(key)
     await expect(strip).toHaveAttribute('aria-valuenow', `${i + 1}`)
-    // Once the first entry is folded, the fold takes the room of one command.
-    await expect(stage.commandsInLogOf('S1')).toHaveText(commands.slice(0, 8 - i))
+    await expect(stage.commandsInLogOf('S1')).toHaveText(commands)
   }
   const firstIndexes = await stage.dragAlongLogStrip()
   expect(firstIndexes).toEqual(firstIndexes.toSorted((a, b) => a - b))
   expect(new Set(firstIndexes).size).toBeGreaterThan(2)
   expect(await view.axe()).toEqual([])
   await view.showPanel('Step')
-  await expect(raft.page.getByRole('region', { name: 'Rules' })).toBeVisible()
+  await expect(view.rules).toBeVisible()
   expect(await view.axe()).toEqual([])
 })
 

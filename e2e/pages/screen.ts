@@ -15,6 +15,8 @@ export class Screen {
   /** The rows of the list of commands, newest first, once More has opened it. */
   readonly commands: Locator
   readonly playback: Locator
+  /** The lines of Figure 2 under Step. */
+  readonly rules: Locator
   /** The large sentence of the time bar. */
   readonly sentence: Locator
   readonly verdicts: Locator
@@ -45,6 +47,7 @@ export class Screen {
     this.commandTarget = page.getByRole('button', { name: /^Send: to / })
     this.commands = page.getByRole('list', { name: 'Commands' }).getByRole('button')
     this.playback = page.getByTestId('playback')
+    this.rules = page.getByRole('region', { name: 'Rules' })
     this.sentence = page.getByTestId('sentence')
     this.verdicts = page.getByRole('list', { name: 'Verdicts' })
     this.crashLeader = page.getByRole('button', { name: 'Crash the leader' })
@@ -368,9 +371,9 @@ export class Screen {
     expect(whole).toEqual(seen)
   }
 
-  /** The words in the rows that name this role, while no server has an entry. */
-  roles(word: string): Locator {
-    return this.logs.getByText(word, { exact: true })
+  /** The rows of the servers that have this role. */
+  roles(role: string): Locator {
+    return this.logs.locator(`tr[data-role=${role}]`)
   }
 
   /** Words that extend beyond the edge of the stage or of the rows. */

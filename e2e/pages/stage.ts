@@ -22,7 +22,7 @@ export class Stage {
 
   /** The texts of the commands in a server's row of the logs. */
   commandsInLogOf(server: string): Locator {
-    return this.page.locator(`td[data-server="${server}"] b[data-quiet=false]`)
+    return this.page.locator(`td[data-server="${server}"] [data-quiet=false]`)
   }
 
   /** The strip that scrolls a long log. */

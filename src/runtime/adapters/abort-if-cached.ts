@@ -13,8 +13,9 @@ export function abortIfCached<T extends Transaction>(transaction: T): T {
       // It is committing already, and needs the page no more.
     }
   }
-  addEventListener('pagehide', abort)
+  const listening = new AbortController()
+  addEventListener('pagehide', abort, { signal: listening.signal })
   for (const end of ['complete', 'abort'])
-    transaction.addEventListener(end, () => removeEventListener('pagehide', abort))
+    transaction.addEventListener(end, () => listening.abort())
   return transaction
 }

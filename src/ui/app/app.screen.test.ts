@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { sampleWorld } from '../../core/world/testing/sample-world'
-import { serverId } from '../../core/raft/index'
 import type { ViewStore } from '../../playground/store/selection-store'
 import { openApp, waitFor, type OpenedApp } from './testing/open-app'
 import { all } from './testing/read-page'
@@ -60,15 +59,6 @@ describe('the screen', () => {
     await waitFor(() => expect(first?.getAttribute('aria-pressed')).toBe('true'))
     first?.click()
     expect(viewStore.getState().selection).toBeNull()
-
-    // The logs mark matchIndex and nextIndex only while the leader is selected.
-    const marksOf = (name: string) => all(`[role=grid] [title^=${name}]`)
-    viewStore.setState({ selection: { type: 'server', server: serverId('S1') } })
-    for (const name of ['matchIndex', 'nextIndex'])
-      await waitFor(() => expect(marksOf(name).length).toBeGreaterThan(0))
-    viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })
-    for (const name of ['matchIndex', 'nextIndex'])
-      await waitFor(() => expect(marksOf(name)).toEqual([]))
   })
 
   it('keys select and act', async () => {

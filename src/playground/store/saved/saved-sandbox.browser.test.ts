@@ -231,6 +231,19 @@ it.each(['at once', 'after a reload'])(
   },
 )
 
+it('a new cluster has a rule on whose switch a branch from the past has undone', async () => {
+  const { cluster, followUser } = await openPage()
+  await write(cluster, '1')
+  await pause(cluster)
+  const before = await endOf(cluster)
+  await cluster.request({ type: 'setRule', rule: 'rememberVote', isOn: false })
+  await cluster.load(before)
+  await followUser()
+  await cluster.request({ type: 'newCluster', servers: 3 })
+  await cluster.caughtUp()
+  expect((await endOf(cluster)).rules).toEqual(defaultSettings.rules)
+})
+
 it('an old future whose recording can’t be stored keeps its disks, and goes on from them', async () => {
   const first = await openPage()
   const { own } = first.cluster.state()

@@ -36,7 +36,10 @@ const messages: readonly (readonly [ComponentProps<typeof TaggedShape>, string])
 
 const marks: readonly (readonly [MarkKind, string])[] = [
   ['cut', 'cut link; an arrow if only one direction is cut'],
-  ['committed', 'a solid entry: this server knows that it is committed'],
+  [
+    'committed',
+    'a solid entry: this server knows that it is committed; a line follows the last one',
+  ],
   ['stored', 'a dashed entry: not committed, or this server does not know that yet'],
   ['changed', 'an outline: the entry is new or newly committed in this step'],
   ['gone', 'struck out: the entry was replaced or lost in this step'],

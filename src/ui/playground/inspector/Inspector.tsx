@@ -2,6 +2,7 @@ import type { Selection } from '../../../playground/store/selection-store'
 import { EventsAt } from '../story/EventsAt'
 import { StoryList } from '../story/StoryList'
 import panel from '../../parts/Panel.module.css'
+import { useShownEvent } from '../../controls/time/use-follow-time'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -25,16 +26,18 @@ export function Inspector() {
 
 interface SelectionProps {
   readonly selection: Selection
-  /** Whether an event shows its rules and changes. The sandbox has them under *Step*. */
+  /** Whether every event shows its rules and changes. The sandbox has those of the shown event under *Step*. */
   readonly hasRules?: boolean
 }
 
 /** What is selected, with its buttons and its latest events. */
 export function SelectionPanel({ selection, hasRules = false }: SelectionProps) {
+  const shownEvent = useShownEvent()
+  const isUnderStep = selection.type === 'event' && selection.event === shownEvent
   return (
     <div className={panel.panel}>
       <Region key={keyOf(selection)} name="The selection">
-        <Selected selection={selection} hasRules={hasRules} />
+        <Selected selection={selection} hasRules={hasRules || !isUnderStep} />
       </Region>
       <EventsAt key={`events ${JSON.stringify(selection)}`} selection={selection} />
     </div>

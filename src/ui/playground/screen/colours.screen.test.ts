@@ -21,7 +21,7 @@ put A x=3 @S1
 function coloursIn(root: Element): readonly string[] {
   const pairs = [...root.querySelectorAll('[data-tint]')].flatMap((part) => {
     const words = [...part.children].map((each) => each.textContent)
-    const term = words.map((word) => /^t(?:erm )?(\d+)$/u.exec(word)?.[1]).find(Boolean)
+    const term = words.map((word) => /^(?:t|term )?(\d+)$/u.exec(word)?.[1]).find(Boolean)
     return term === undefined ? [] : `${term}: ${part.getAttribute('data-tint')}`
   })
   return [...new Set(pairs)].toSorted((a, b) => parseInt(a) - parseInt(b))

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, type ComponentType } from 'react'
+import { useEffect, useMemo, useRef, useState, type ComponentType } from 'react'
 
 import { get } from '../../../core/lib/persistent-map'
 import { leaderOf, serversOf } from '../../../core/world/queries'
@@ -46,15 +46,20 @@ export function Selected({ selection }: { readonly selection: Selection }) {
   )
 }
 
-/** The selected server. Without one it shows the leader, or else the first server. */
+/** The selected server. Without one it shows the server that led when the tab was opened, so that it stays through a crash. */
 export function ShownServer() {
   const { clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) =>
     selection?.type === 'server' ? selection.server : null,
   )
-  const usual = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? undefined : (leaderOf(world) ?? serversOf(world)[0]),
-  )
+  const [first] = useState(() => {
+    const { world } = clusterStore.getState()
+    return world && leaderOf(world)
+  })
+  const usual = useFrameStore(clusterStore, ({ world }) => {
+    const servers = serversOf(world)
+    return servers.find((id) => id === first) ?? servers[0]
+  })
   const server = selected ?? usual
   const selection = useMemo(() => server && ({ type: 'server', server } as const), [server])
   return selection && <Selected selection={selection} />

@@ -73,6 +73,13 @@ describe('the screen', () => {
     await seesTexts(`${landmarks.selection} h2`, [server])
   })
 
+  it('stays with the leader that is crashed under Server', async () => {
+    const scenario = 'cluster S1 S2 S3\ntimeout S2\nsettle'
+    const app = await openApp('#/debug/server', { scenario })
+    await app.press('Crash S2', await one('[aria-label=Inspector]'))
+    await sees('Restart S2', await one('[aria-label=Inspector]'))
+  })
+
   it('shows a selected server under Server, and keeps it while another tab is in front', async () => {
     const app = await openApp('#/debug', { scenario, only })
     await becomes(parts, 'ring tools logs next')

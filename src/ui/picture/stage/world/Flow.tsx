@@ -1,6 +1,6 @@
 import { ReactFlow, ViewportPortal, type Node } from '@xyflow/react'
 import '@xyflow/react/dist/base.css'
-import { useMemo } from 'react'
+import { useMemo, type TouchEvent } from 'react'
 
 import { select } from '../../../../playground/store/selection-store'
 import { useStores } from '../../../parts/stores'
@@ -42,6 +42,7 @@ export function Flow() {
       nodeTypes={nodeTypes}
       {...handlers}
       onPaneClick={() => select(viewStore, null)}
+      onTouchStartCapture={leaveToPage}
       nodesDraggable={false}
       nodeDragThreshold={clickDistance}
       paneDragThreshold={clickDistance}
@@ -97,4 +98,11 @@ function flowNodes({ servers, disc }: StageLayout): Node[] {
     dragHandle: 'button',
     domAttributes: { 'aria-roledescription': undefined },
   }))
+}
+
+/** One finger scrolls the page or draws a line, unless it is on a server. Two fingers zoom and pan the stage. */
+function leaveToPage(event: TouchEvent): void {
+  const { target, touches } = event
+  const isOnServer = target instanceof Element && target.closest('[data-server]') !== null
+  if (touches.length === 1 && !isOnServer) event.stopPropagation()
 }
