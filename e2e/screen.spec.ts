@@ -57,9 +57,10 @@ test('the database of a server is read back on the screen', async ({ raft, debug
   await debug.settle()
   const leader = await raft.server('S1')
   await view.server(leader.id).click()
-  await expect(view.text(`term ${leader.term}, voted ${leader.id}`)).toBeVisible()
+  await expect(view.text('read from IndexedDB')).toBeVisible()
   await expect(view.text(/^entry 2$/)).toBeVisible()
-  await expect(view.text(`worker raft-server-${leader.id}`)).toBeVisible()
+  await expect(view.text('put x=seen').last()).toBeVisible()
+  await expect(view.text(/records, .* all correct/)).toBeVisible()
 })
 
 test.describe('to a new visitor', () => {

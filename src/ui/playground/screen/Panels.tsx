@@ -63,6 +63,7 @@ export function Panels({ className }: { readonly className: string | undefined }
         />
         <ViewMenu />
       </div>
+      <LinkTitle className={styles.linkTitle} />
       <TabPanel
         name="tab"
         chosen={front}
@@ -81,7 +82,6 @@ export function Panels({ className }: { readonly className: string | undefined }
 function Story() {
   return (
     <div className={styles.story}>
-      <LinkTitle className={styles.linkTitle} />
       <Region name="The story">
         <StoryList />
       </Region>
