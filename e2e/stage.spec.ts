@@ -75,11 +75,13 @@ test.describe('on a phone', () => {
   }) => {
     await raft.open({ speed: 0 })
     await expect(view.text('Draw a line across the ring')).toBeVisible()
-    await stage.drawLine(await stage.between('S4', 'S5'), await stage.between('S2', 'S3'), 'finger')
-    await expect(view.headline).toContainText('partitioned: S1 S2 S5 | S3 S4')
     const { x, y } = await stage.between('S3', 'S4')
     await raft.page.touchscreen.tap(x, y)
     await expect(view.button('Cut: this link')).toBeVisible()
+    await view.press('Escape')
+    await expect(view.button('Cut: this link')).toHaveCount(0)
+    await stage.drawLine(await stage.between('S4', 'S5'), await stage.between('S2', 'S3'), 'finger')
+    await expect(view.headline).toContainText('partitioned: S1 S2 S5 | S3 S4')
   })
 })
 
