@@ -32,12 +32,10 @@ interface SelectionProps {
 
 /** What is selected, with its buttons and its latest events. */
 export function SelectionPanel({ selection, hasRules = false }: SelectionProps) {
-  const shownEvent = useShownEvent()
-  const isUnderStep = selection.type === 'event' && selection.event === shownEvent
   return (
     <div className={panel.panel}>
       <Region key={keyOf(selection)} name="The selection">
-        <Selected selection={selection} hasRules={hasRules || !isUnderStep} />
+        <Selected selection={selection} hasRules={hasRules} />
       </Region>
       <EventsAt key={`events ${JSON.stringify(selection)}`} selection={selection} />
     </div>
@@ -57,8 +55,19 @@ function Selected({ selection, hasRules }: Required<SelectionProps>) {
     case 'client':
       return <ClientPanel selection={selection} />
     case 'event':
-      return <EventPanel event={selection.event} hasRules={hasRules} />
+      return <SelectedEvent event={selection.event} hasRules={hasRules} />
   }
+}
+
+interface SelectedEventProps {
+  readonly event: number
+  readonly hasRules: boolean
+}
+
+/** Follows the shown event by itself, so that a heartbeat renders no other panel. */
+function SelectedEvent({ event, hasRules }: SelectedEventProps) {
+  const isUnderStep = useShownEvent() === event
+  return <EventPanel event={event} hasRules={hasRules || !isUnderStep} />
 }
 
 /**
