@@ -235,7 +235,10 @@ export class Knowledge {
   lostEntry: Verdict['lostEntry'] = null
   /** The first time that a leader acts without a majority. `count` is its votes or copies, with its own. */
   shortfall: { node: string; term: number; count: number; line: number } | null = null
-  /** The first `apply` line whose command can't be compared with its entry's, because they are written differently. It is none of `suspectApplies`. */
+  /**
+   * The first `apply` line that writes its command in another form than its entry does, so that the two can't be
+   * compared. Lines in `suspectApplies` don't count.
+   */
   otherFormLine: number | null = null
   /** By the form of an entry's command: whether the first such entry was applied exactly as it is logged. */
   readonly isFormKept = new Map<string, boolean>()

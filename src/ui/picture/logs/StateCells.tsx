@@ -9,10 +9,10 @@ interface StateCellsProps {
   readonly id: string
   readonly state: RowState
   readonly columns: readonly StateColumn[]
-  /** Stand with the role. The tooltip has all of them. */
+  /** The words that are shown with the role. The tooltip has their full text. */
   readonly words: ReactNode
   readonly title: string | undefined
-  /** Stand at the end of the last cell, which is before the first entry. */
+  /** The marks that belong before the first entry. They are drawn at the end of the last cell. */
   readonly marks: ReactNode
 }
 

@@ -15,7 +15,7 @@ export interface Plan {
   readonly widthsOf: (columns: readonly Column[], pieces: readonly Piece[]) => readonly number[]
 }
 
-/** So many columns are in view, however narrow the box is. */
+/** At least this many columns are in view, however narrow the box is. */
 export const leastSeen = 2
 
 export function sumOf(numbers: readonly number[]): number {

@@ -1,37 +1,20 @@
-import { createElement } from 'react'
-import { createRoot } from 'react-dom/client'
-import { expect, it, onTestFinished } from 'vitest'
-import { page } from 'vitest/browser'
+import { expect, it } from 'vitest'
 
 import { patiently } from '../../../core/lib/testing/patiently'
 import type { RaftNode, ServerId } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { sampleHeader } from '../../../core/world/testing/sample-world'
-import { debugPage } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { App } from '../../app/App'
-import '../../parts/base.css'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
-import '../../parts/tokens.css'
+import { drawPage } from '../../app/testing/laid-out-page'
+import type { Stores } from '../../parts/stores'
 
 const textOf = (selector: string) => document.querySelector(selector)?.textContent
 const facts = '[aria-label="Message and changes"]'
 const rules = '[aria-label=Rules]'
 
 async function openStep() {
-  await page.viewport(1280, 720)
-  const element = document.body.appendChild(document.createElement('div'))
-  const root = createRoot(element)
-  const route = { ...debugPage(), isPresenting: false }
-  const stores = openStores(openSimulatedCluster(sampleHeader), { route })
-  root.render(createElement(StoresContext, { value: stores }, createElement(App)))
-  onTestFinished(async () => {
-    root.unmount()
-    element.remove()
-    await stores.cluster.close()
-  })
+  const stores = await drawPage('#/debug', [1280, 720], openSimulatedCluster(sampleHeader))
   await patiently(() => expect(textOf('[aria-label="Next events"]')).toContain('times out'))
-  await document.fonts.ready
   return stores
 }
 

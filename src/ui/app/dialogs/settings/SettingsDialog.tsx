@@ -3,6 +3,8 @@ import { useStore } from 'zustand'
 
 import { ruleNames } from '../../../../core/raft/rule-table'
 import type { SettingsTab } from '../../../../playground/store/selection-store'
+import { KeptLine } from '../../../controls/time/KeptLine'
+import controls from '../../../parts/Controls.module.css'
 import { dialogOf } from '../../../parts/Dialog'
 import { TabPanel, Tabs } from '../../../parts/Tabs'
 import { useStores } from '../../../parts/stores'
@@ -13,7 +15,6 @@ import { OptionList } from './OptionList'
 import { Presets } from './Presets'
 import { RuleList } from './RuleList'
 import styles from './Settings.module.css'
-import { StorageNote } from './StorageNote'
 
 /** Everything that can be set for a cluster: the presets, and below them a tab for each part. */
 export const SettingsDialog = dialogOf('Settings', SettingsForm)
@@ -54,6 +55,27 @@ function SettingsForm() {
       <TabPanel name="settings" chosen={tab}>
         <Panel />
       </TabPanel>
+    </>
+  )
+}
+
+/** Where the cluster is stored, and how much of its past is kept. */
+function StorageNote() {
+  const { clusterStore } = useStores()
+  const storage = useFrameStore(clusterStore, (state) => state.storage)
+  return (
+    <>
+      {storage === 'memory' ? (
+        <p className={controls.warn}>
+          ! This browser provides no database, so the disks are only in memory. They survive
+          crashes, but not a reload.
+        </p>
+      ) : (
+        <p className={controls.say}>
+          Each server has its own IndexedDB database, so your cluster survives a reload.
+        </p>
+      )}
+      <KeptLine />
     </>
   )
 }
