@@ -63,6 +63,17 @@ for (const [name, fragment, servers, x, sign] of [
     expect(await http.fetch('GET kv/forked')).toMatch(/^404 /u)
   })
 
+test('backToOwn() waits for a sandbox that starts for the first time', async ({ page }) => {
+  await page.goto('./#/demo/write')
+  await page.waitForFunction(() => 'raft' in window)
+  const { servers } = await page.evaluate(async () => {
+    await window.raft.ready()
+    await window.raft.backToOwn()
+    return window.raft.state()
+  })
+  expect(servers.map(({ isUp }) => isUp)).toContain(true)
+})
+
 test('on a page without a run, a script has the sandbox', async ({ raft, view }) => {
   const http = await startInSandbox(raft)
   await raft.page.evaluate(() => void (location.hash = '#/demos'))

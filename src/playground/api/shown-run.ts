@@ -50,9 +50,11 @@ export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun
     async ready() {
       await unchecked.until(isAnyServerUp)
     },
-    backToOwn() {
+    async backToOwn() {
       void runs.showSandbox()
-      return call(({ cluster }) => cluster.backToOwn())
+      await call(({ cluster }) => cluster.backToOwn())
+      // A sandbox that has never been shown starts its servers only now.
+      if (shown().where().length === 0) await unchecked.ready()
     },
     debug: {
       ...forwarded((api) => api.debug),
