@@ -53,6 +53,21 @@ async function pressEnterOn(control: HTMLElement | SVGElement): Promise<void> {
 }
 
 describe('a question', () => {
+  it('shows every server’s term on a low phone, whose discs are small', async () => {
+    await openPage('#/learn/practice-vote-1', lowPhone)
+    const terms = { S1: 6, S2: 4, S3: 6, S4: 5, S5: 6 }
+    for (const [id, term] of Object.entries(terms)) {
+      await shows(server(id), `t${term}`)
+      await inView(0.99, `${server(id)} text:last-of-type`)
+    }
+  })
+
+  it('keeps all rows in view above its message on a low phone', async () => {
+    await openPage('#/learn/consistency-check/one-earlier', [390, 664])
+    await shows('[data-inset=fields]', 'prevLogIndex')
+    await inView(0.99, entry('S5', 1))
+  })
+
   it.each([laptop, phone])(
     'leaves the picture in place when answered, at %i×%i',
     async (...size) => {

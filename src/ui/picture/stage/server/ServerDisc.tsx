@@ -55,7 +55,8 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
   const { role, status } = view
   const radius = disc / 2
   const note = name === '' ? '' : noteOf(role, term, disc)
-  const hasTerm = note !== ''
+  const isBelow = disc < leastDisc
+  const hasTerm = note !== '' && !isBelow
   const hasSign = role === 'leader' || role === 'down'
   const nameSize = Math.max(14, disc * (hasTerm ? 0.27 : 0.3))
   const nameY = nameSize * 0.35 + disc * ((hasSign ? 0.08 : 0) - (hasTerm ? 0.09 : 0))
@@ -84,8 +85,12 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
       <text className={styles.name} y={nameY} fontSize={nameSize}>
         {name}
       </text>
-      {hasTerm && (
-        <text className={styles.term} y={nameY + termSize * 1.15} fontSize={termSize}>
+      {note !== '' && (
+        <text
+          className={isBelow ? styles.termBelow : styles.term}
+          y={isBelow ? radius + 0.7 * termSize : nameY + termSize * 1.15}
+          fontSize={termSize}
+        >
           {note}
         </text>
       )}
@@ -94,13 +99,13 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
   )
 }
 
-/** The smallest disc that has room for a second line. */
+/** The smallest disc that has room for a second line. A smaller one has its term on its lower rim, because a question may need it. */
 const leastDisc = 40
 
 /** The line below the name. */
 function noteOf(role: DiscModel['role'], term: number | null, disc: number): string {
   if (role === 'down') return disc >= fullDisc ? 'crashed' : ''
-  if (term === null || disc < leastDisc) return ''
+  if (term === null) return ''
   return disc >= fullDisc ? `term ${term}` : `t${term}`
 }
 
