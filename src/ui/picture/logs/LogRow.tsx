@@ -93,6 +93,7 @@ export function LogRow(props: LogRowProps) {
           {...row.values}
           room={layout.valuesLength}
           hasTwoLines={layout.form === 'stacked'}
+          lines={layout.form === 'stacked' && model.isSlide !== true ? 2 : 1}
         />
       )}
     </tr>

@@ -9,15 +9,17 @@ export interface LogValuesProps {
   readonly before: ServerSlot['server'] | undefined
   /** In characters. */
   readonly room: number
+  /** Whether the row is high enough for two lines, and how many the values may fill. */
   readonly hasTwoLines: boolean
+  readonly lines: number
 }
 
 /** The state machine at the end of a server's log. A value that the step has changed lights up. */
-export function LogValues({ slot, before, room, hasTwoLines }: LogValuesProps) {
+export function LogValues({ slot, before, room, hasTwoLines, lines }: LogValuesProps) {
   const { id, server } = slot
-  const texts = server === null ? null : valueTexts(server, room)
+  const texts = server === null ? null : valueTexts(server, room, lines)
   const changed =
-    server === null || before === undefined ? [] : changedValueTexts(server, before, room)
+    server === null || before === undefined ? [] : changedValueTexts(server, before, room, lines)
   const none = whyNoValues(slot, hasTwoLines)
   return (
     <td

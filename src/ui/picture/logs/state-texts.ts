@@ -18,16 +18,16 @@ import { commandText, fitText, lengthOf, maxWholeLength } from './log-texts'
 /** The column of values has room for the words that say why there are none. */
 export const minValuesLength = 5
 
-const maxValues = 3
+const maxValuesInLine = 3
 /** How many of a log's last entries are read, so that its length doesn't matter. */
 const tailLength = 16
 
 /**
- * A server's values in about `room` characters: `x=1`, `y=2`, and `…` for the rest. If not all fit, those of its
- * latest commands are chosen.
+ * A server's values in so many lines of about `room` characters: `x=1`, `y=2`, and `…` for the rest. If not all fit, those
+ * of its latest commands are chosen.
  */
-export function valueTexts(server: Server, room: number): readonly string[] {
-  return shownValues(server, room).map(({ text }) => text)
+export function valueTexts(server: Server, room: number, lines = 1): readonly string[] {
+  return shownValues(server, room, lines).map(({ text }) => text)
 }
 
 /** Those of `valueTexts` whose key had another value before. A server that did not run had none. */
@@ -35,10 +35,11 @@ export function changedValueTexts(
   server: Server,
   before: Server | null,
   room: number,
+  lines = 1,
 ): readonly string[] {
   const hasChanged = (key: string) =>
     before === null || get(before.store.values, key) !== get(server.store.values, key)
-  return shownValues(server, room)
+  return shownValues(server, room, lines)
     .filter(({ key }) => key !== null && hasChanged(key))
     .map(({ text }) => text)
 }
@@ -49,8 +50,9 @@ interface ShownValue {
   readonly text: string
 }
 
-function shownValues(server: Server, room: number): readonly ShownValue[] {
+function shownValues(server: Server, room: number, lines: number): readonly ShownValue[] {
   const { values } = server.store
+  const maxValues = lines * maxValuesInLine
   const keys = new Set<string>()
   for (const entry of tailOf(server.raft.log, server.lastApplied)) {
     const key = operationIn(entry)?.key
@@ -64,12 +66,27 @@ function shownValues(server: Server, room: number): readonly ShownValue[] {
     .slice(0, maxValues)
     .map((key) => ({ key, text: `${quoted(key)}=${quoted(get(values, key) ?? '')}` }))
   const rest = () => (values.size > chosen.length ? [{ key: null, text: '…' }] : [])
-  const lineLength = () => lengthOf([...chosen, ...rest()].map(({ text }) => text).join(' '))
-  while (chosen.length > 1 && lineLength() > room) chosen.pop()
+  const inOrder = () => [...chosen.toSorted((a, b) => (a.text < b.text ? -1 : 1)), ...rest()]
+  while (chosen.length > 1 && linesFor(inOrder(), room) > lines) chosen.pop()
   const [only] = chosen
-  if (only === undefined || chosen.length > 1)
-    return [...chosen.toSorted((a, b) => (a.text < b.text ? -1 : 1)), ...rest()]
+  if (only === undefined || chosen.length > 1) return inOrder()
   return [{ ...only, text: fitText(only.text, room - 2 * rest().length) }, ...rest()]
+}
+
+/** How many lines of `room` characters these values fill. A value is never broken, so one that is too long never fits. */
+function linesFor(values: readonly ShownValue[], room: number): number {
+  let lines = 1
+  let free = room
+  for (const { text } of values) {
+    const length = lengthOf(text)
+    if (length > room) return Infinity
+    if (length > free) {
+      lines++
+      free = room
+    }
+    free -= length + 1
+  }
+  return lines
 }
 
 /** The voters that a server knows: one line, or during joint consensus two. */

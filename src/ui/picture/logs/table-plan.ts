@@ -124,5 +124,6 @@ function withCommands(bare: LogLayout, commandLength: number, room: number): Log
 /** Cells with only their terms, which get narrower before any of them is folded. */
 function withTerms(bare: LogLayout, room: number): LogLayout {
   const wide = Math.floor(Math.min(room, termCellWidth * bare.font))
-  return { ...bare, wide: Math.max(bare.narrow, wide) }
+  const cellHeight = Math.min(bare.cellHeight, Math.round(termCellWidth * bare.font))
+  return { ...bare, wide: Math.max(bare.narrow, wide), cellHeight }
 }

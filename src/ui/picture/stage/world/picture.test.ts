@@ -114,6 +114,17 @@ it.each([
   expect(slots.map(({ server }) => server && valueTexts(server, 11).join(' '))).toEqual(values)
 })
 
+it.each([
+  [1, 'c=3 …'],
+  [2, 'a=1 b=2 c=3'],
+])('%i lines of seven letters have the values %s', async (lines, values) => {
+  const { slots } = await after(
+    'put A a=1 @S1; settle; put B b=2 @S1; settle; put C c=3 @S1; settle',
+  )
+  const server = slots[0]?.server ?? expect.unreachable()
+  expect(valueTexts(server, 7, lines).join(' ')).toBe(values)
+})
+
 it('each row has its own lists of voters while they differ', async () => {
   expect(textLengths((await after('hb S1')).world, 11).votersLength).toBe(0)
   const { world, slots } = await after('put A x=1 @S1; settle; joint S1 S1,S2')
