@@ -47,6 +47,8 @@ export interface ViewState {
   /** The open lesson or else their list, the page of the test that a question's run returns to, and the last lesson. */
   readonly lastPages: Readonly<{ learn: Page; exam?: Page; lesson?: Page }>
   readonly dialog: DialogName | null
+  /** Whether a phone shows the pane, as a sheet over the ring. */
+  readonly isSheetOpen: boolean
   /** The part that the dialog of settings shows. */
   readonly settingsTab: SettingsTab
   readonly stage: StageView
@@ -88,6 +90,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     route: { page: 'sandbox', isPresenting: false },
     lastPages: { learn: { page: 'lessons' } },
     dialog: null,
+    isSheetOpen: false,
     settingsTab: 'options',
     stage: 'ring',
     compared: null,

@@ -104,7 +104,7 @@ export function opensSettings(label: string, settingsTab: SettingsTab, searchLab
 export function showPanel(view: ViewStore, panel: DebugTab): void {
   const { route, selection } = view.getState()
   const link = route.page === 'debug' ? route.link : null
-  view.setState({ selectionBehind: selection })
+  view.setState({ selectionBehind: selection, isSheetOpen: true })
   navigate(
     view,
     panel === 'story' && link === null ? { page: 'sandbox' } : pageWithPanel(panel, link),

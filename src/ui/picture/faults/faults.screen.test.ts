@@ -5,12 +5,15 @@ import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
 import { inSandbox, threeInStep } from '../testing/pictures'
-import { Rows } from '../rows/Rows'
+import { SandboxFaults } from '../rows/SandboxFaults'
 import { endFault } from '../../actions/fault-actions'
 
 it('each fault has a chip that ends it', async () => {
   const scenario = `${threeInStep}cut S1>S2\nfreeze S3\ndisk S2 full`
-  const app = await openApp('#/sandbox', { scenario, only: inSandbox(createElement(Rows)) })
+  const app = await openApp('#/sandbox', {
+    scenario,
+    only: inSandbox(createElement(SandboxFaults)),
+  })
   await one('[data-fault]')
   expect(attributesOf('[data-fault]', 'aria-label')).toMatchInlineSnapshot(`
     [

@@ -12,9 +12,20 @@ interface LogFootProps {
   readonly words: { readonly name: string; readonly text: string } | null
 }
 
-/** The line below the logs: small print, and the strip of a long log. */
+/** The line below the logs: small print, and the strip of a long log. Without room for it, only the way back from a scroll is left. */
 export function LogFoot({ grid, words }: LogFootProps) {
   const { hasMore, isFollowing, scrollTo } = grid.scroll
+  const follow = (
+    <button
+      type="button"
+      className={styles.follow}
+      disabled={isFollowing}
+      onClick={() => scrollTo(null)}
+    >
+      Follow
+    </button>
+  )
+  if (grid.model.content.hasFoot !== true) return !isFollowing && follow
   return (
     <div className={styles.foot}>
       {words && (
@@ -24,16 +35,7 @@ export function LogFoot({ grid, words }: LogFootProps) {
       )}
       {!words && <Legend />}
       {hasMore && <LogOverview grid={grid} />}
-      {hasMore && (
-        <button
-          type="button"
-          className={styles.follow}
-          disabled={isFollowing}
-          onClick={() => scrollTo(null)}
-        >
-          Follow
-        </button>
-      )}
+      {hasMore && follow}
     </div>
   )
 }

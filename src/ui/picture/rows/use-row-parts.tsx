@@ -27,20 +27,12 @@ interface RowOptions {
   readonly hasLogs?: boolean
 }
 
-/** What the rows tell of the shown moment, besides their logs. */
+/** What the rows of a slide tell of the shown moment, besides their logs. */
 export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowParts {
   const { hasLogs = true } = options
   const { clusterStore } = useStores()
   const spec = usePicture()
-  const step = useContext(StepContext)
-  useFrameStore(windowsStore, ({ servers }) => servers)
-  const words = useDataStore(clusterStore, ({ world, lost }) =>
-    Object.fromEntries(
-      serversOf(world).flatMap((id) =>
-        world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
-      ),
-    ),
-  )
+  const words = useRowWords()
   // A written lesson shows empty logs to say that they are empty.
   const isEmpty = useFrameStore(
     clusterStore,
@@ -69,6 +61,21 @@ export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowPar
       return lines > 0 && <ClientLines lines={lines} />
     },
   }
+}
+
+/** What each row says about its server. */
+export function useRowWords(): RowParts['words'] {
+  const { clusterStore } = useStores()
+  const spec = usePicture()
+  const step = useContext(StepContext)
+  useFrameStore(windowsStore, ({ servers }) => servers)
+  return useDataStore(clusterStore, ({ world, lost }) =>
+    Object.fromEntries(
+      serversOf(world).flatMap((id) =>
+        world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
+      ),
+    ),
+  )
 }
 
 export function hasEntries(world: World | null): boolean {

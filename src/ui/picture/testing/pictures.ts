@@ -3,8 +3,10 @@ import { createElement, type ReactNode } from 'react'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { openApp, type OpenedApp } from '../../app/testing/open-app'
 import { PictureContext, usualSpec, type PictureSpec } from '../../parts/picture-context'
+import { ClientLines } from '../commands/ClientLines'
 import { ShownCommands } from '../commands/ShownCommands'
 import { Rows } from '../rows/Rows'
+import { SandboxFaults } from '../rows/SandboxFaults'
 import { Stage } from '../stage/world/WorldStage'
 import { StepMarks } from '../stage/world/StepMarks'
 
@@ -26,7 +28,12 @@ export function inSandbox(...children: readonly ReactNode[]): ReactNode {
   return createElement(StepMarks, null, createElement(ShownCommands, null, ...children))
 }
 
-export const ringAndRows = inSandbox(createElement(Stage), createElement(Rows))
+export const ringAndRows = inSandbox(
+  createElement(SandboxFaults),
+  createElement(Stage),
+  createElement(ClientLines, { lines: 3 }),
+  createElement(Rows),
+)
 
 /** The picture of a lesson's step that shows and hides these parts. */
 export function lessonSpec({ show = [], hide = [], ...rest }: LessonPicture): PictureSpec {

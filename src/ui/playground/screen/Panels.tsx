@@ -1,16 +1,13 @@
 import { useEffect, useRef } from 'react'
 
 import { capital, peerName } from '../../../core/explain/words'
-import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf } from '../../../playground/store/navigate'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
-import type { StageView } from '../../../runtime/recording/shared-run'
 import { showPanel } from '../../actions/page-actions'
 import { Region } from '../../parts/Region'
 import { TabPanel, Tabs } from '../../parts/Tabs'
-import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { LinkTitle } from '../sharing/LinkTitle'
@@ -31,23 +28,15 @@ export function Panels({ className }: { readonly className: string | undefined }
   const inFront = typeInFront === undefined ? null : selection
   const front = hasCard ? 'story' : inFront === null ? panel : tabOfSelection[inFront.type]
   const tabs = useRef<HTMLDivElement>(null)
+  // A phone has no room for all tabs.
   useEffect(() => {
-    const list = tabs.current?.querySelector('[role=tablist]')
-    const { route } = viewStore.getState()
-    const isLinked = front === 'branches' && route.page === 'debug' && route.link !== null
-    // Neither a tap on a server nor a link to a run must scroll the logs under the ring.
-    const { selection: selected, selectionBehind } = viewStore.getState()
-    const isSelected = selected !== null && selected !== selectionBehind
-    if (front === 'story' || isSelected || isLinked)
-      list?.scrollTo({ left: front === 'story' || front === 'server' ? 0 : list.scrollWidth })
-    else
-      list?.querySelector(`#tab-${front}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [front, viewStore])
+    tabs.current
+      ?.querySelector(`#tab-${front}`)
+      ?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }, [front])
   function choose(tab: Tab['id']): void {
     if (tab === 'selection') viewStore.setState({ selectionBehind: null })
     else showPanel(viewStore, tab)
-    // On a phone, only the tabs are in view at first.
-    tabs.current?.parentElement?.scrollIntoView({ block: 'nearest' })
   }
   return (
     <aside className={`${className} ${styles.panels}`} aria-label="Panels">
@@ -61,7 +50,6 @@ export function Panels({ className }: { readonly className: string | undefined }
           chosen={front}
           onChoose={choose}
         />
-        <ViewMenu />
       </div>
       <LinkTitle className={styles.linkTitle} />
       <TabPanel
@@ -100,34 +88,6 @@ function Content({ tab, selection }: ContentProps) {
   if (tab === 'server') return <ShownServer />
   if (selection !== null) return <Selected selection={selection} />
   return tab === 'story' || tab === 'selection' ? null : <Panel name={tab} />
-}
-
-const viewWords: Readonly<Record<StageView, string>> = {
-  ring: 'Ring',
-  space: 'Space-time',
-  history: 'History',
-  compare: 'Compare',
-}
-const views: readonly StageView[] = ['ring', 'space', 'history', 'compare']
-
-/** Chooses what the stage shows. */
-function ViewMenu() {
-  const { debugStore, viewStore } = useStores()
-  const shown = useFrameStore(viewStore, (state) => state.stage)
-  const hasBranches = useFrameStore(debugStore, (state) => listedBranches(state).length > 1)
-  return (
-    <MenuButton name="View" text={viewWords[shown]}>
-      {views.map((view) => (
-        <MenuItem
-          key={view}
-          label={viewWords[view]}
-          isChosen={view === shown}
-          whyNot={view === 'compare' && !hasBranches ? 'Compare needs two branches.' : null}
-          onChoose={() => viewStore.setState({ stage: view })}
-        />
-      ))}
-    </MenuButton>
-  )
 }
 
 interface Tab {

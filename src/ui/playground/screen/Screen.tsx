@@ -1,4 +1,4 @@
-import { useEffect, useRef, type CSSProperties } from 'react'
+import type { CSSProperties } from 'react'
 
 import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
@@ -9,6 +9,8 @@ import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useMedia } from '../../parts/use-media'
+import { ClientLines } from '../../picture/commands/ClientLines'
 import { ShownCommands } from '../../picture/commands/ShownCommands'
 import { Rows } from '../../picture/rows/Rows'
 import { Stage } from '../../picture/stage/world/WorldStage'
@@ -21,7 +23,9 @@ import { Transport } from '../transport/Transport'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
 import { ScreenTitle } from './ScreenTitle'
+import { StageBar } from './StageBar'
 import { StopPresenting } from './StopPresenting'
+import { useSheet } from './use-sheet'
 
 const SpaceTime = lazy(async () => (await import('../../picture/space-time/SpaceTime')).SpaceTime)
 const HistoryView = lazy(
@@ -55,11 +59,10 @@ function Parts() {
   const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world).length)
   const variables: CSSProperties & Record<'--servers', number> = { '--servers': servers }
-  const main = useRef<HTMLElement>(null)
-  // Compare opens at its verdict, although a phone has scrolled down to the panel's tab.
-  useEffect(() => {
-    if (view === 'compare') main.current?.scrollTo(0, 0)
-  }, [view])
+  const sheet = useSheet()
+  const hasPane = !isPresenting && (sheet === null || sheet.isOpen)
+  const isLarge = useMedia('(width >= 68.75rem) and (height >= 50rem)')
+  const clientLines = sheet === null ? (isLarge ? 3 : 2) : 1
   useShortcuts()
   // The servers' health is counted from now on, and not only once a server is selected.
   healthOf(cluster)
@@ -69,9 +72,10 @@ function Parts() {
       <Region name="The time bar" area="foot">
         <Transport size={isPresenting ? 'present' : 'usual'} />
       </Region>
-      <main ref={main} className={styles.main} style={variables} data-view={view}>
+      <main className={styles.main} style={variables} data-view={view}>
         <h1 className="vh">Raft playground</h1>
         <Summary />
+        <StageBar isPresenting={isPresenting} sheet={sheet} />
         <div className={styles.stage} data-shown-view>
           <Region key={view} name="This view">
             {view === 'ring' && <Stage />}
@@ -80,6 +84,11 @@ function Parts() {
             {view === 'compare' && <CompareView />}
           </Region>
         </div>
+        {view === 'ring' && (
+          <div className={styles.clients}>
+            <ClientLines lines={clientLines} />
+          </div>
+        )}
         <div className={styles.tools}>
           <Region name="The tools" isSmall>
             <Tools />
@@ -94,7 +103,8 @@ function Parts() {
           </div>
         )}
         <div className={styles.dock} data-dock />
-        {isPresenting ? <PresentCorner /> : <Panels className={styles.panels} />}
+        {isPresenting && <PresentCorner />}
+        {hasPane && <Panels className={styles.panels} />}
       </main>
     </div>
   )

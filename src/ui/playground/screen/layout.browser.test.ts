@@ -78,11 +78,8 @@ function stageBox(): readonly number[] {
   return boxOf(all('[data-stage]')[0])
 }
 
-it.each([
-  [390, 844],
-  [1280, 720],
-])('a rule’s run shows its logs, and its verdict the mistake, at %i×%i', async (width, height) => {
-  const { viewStore } = await open('sandbox', width, height)
+it('a rule’s run shows its logs, and its verdict the mistake', async () => {
+  const { viewStore } = await open('sandbox', 1280, 720)
   navigate(viewStore, { page: 'link', kind: 'rule', link: '#/run?rule=commitOnlyOwnTerm' })
   await patiently(() => expect(all('[aria-label=Branches] li')).toHaveLength(3))
   expect(wholeInView(logRows)).toBe(5)
@@ -94,8 +91,8 @@ it.each([
 })
 
 describe('a phone', () => {
-  it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
-    await open(name, 390, 844)
+  it('gives the ring two fifths of the first page', async () => {
+    await open('intro', 390, 844)
     expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
   })
 
@@ -103,9 +100,22 @@ describe('a phone', () => {
     [360, 640],
     [390, 664],
     [390, 720],
-  ])('has the command field and the tools in view, at %i×%i', async (width, height) => {
+    [844, 390],
+  ])('has the ring, the table and the tools in view, at %i×%i', async (width, height) => {
     await open('sandbox', width, height)
     await patiently(() => expect(wholeInView('#command-line, [aria-label=Tools]')).toBe(2))
+    await patiently(() => expect(wholeInView(logRows)).toBe(5))
+    expect(serversInView()).toBe(5)
+  })
+
+  it('shows a rule’s run first, and the mistake at a tap on its verdict', async () => {
+    const { viewStore } = await open('sandbox', 390, 844)
+    navigate(viewStore, { page: 'link', kind: 'rule', link: '#/run?rule=commitOnlyOwnTerm' })
+    const verdict = page.getByRole('button', { name: '1 safety rule broken' })
+    await patiently(() => expect(verdict.elements()).toHaveLength(1))
+    await patiently(() => expect([serversInView(), wholeInView(logRows)]).toEqual([5, 5]))
+    await verdict.click()
+    await patiently(() => expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(1))
   })
 
   // Text of twice the size makes a window of 1280×800 this small.
@@ -148,24 +158,32 @@ describe('a phone', () => {
     await patiently(() => expect(box.tabIndex).toBe(-1))
   })
 
-  it('shows five rows of the story below the ring', async () => {
-    await crashOften(await open('sandbox', 390, 844))
-    await page.getByRole('tab', { name: 'Story' }).click()
-    await patiently(() => expect(wholeInView(storyRows)).toBeGreaterThanOrEqual(5))
-    expect(serversInView()).toBe(5)
+  it.each([
+    [390, 844],
+    [844, 390],
+  ])('opens the pane over the ring, and moves nothing else, at %i×%i', async (width, height) => {
+    const { viewStore } = await open('sandbox', width, height)
+    await patiently(() => expect(wholeInView(logRows)).toBe(5))
+    await document.fonts.ready
+    const boxes = () => all('[data-table], [aria-label=Tools]').map(boxOf)
+    const first = boxes()
+    select(viewStore, { type: 'server', server: s2 })
+    viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
+    await page.getByRole('button', { name: 'Details' }).click()
+    await patiently(() => expect(wholeInView('[aria-label=Inspector] h2')).toBe(1))
+    expect([serversInView(), wholeInView(logRows)]).toEqual([0, 5])
+    expect(boxes()).toEqual(first)
+
+    await page.getByRole('button', { name: 'Hide details' }).click()
+    await patiently(() => expect(serversInView()).toBe(5))
   })
 
-  it('keeps the logs in view at a selection, whose tab brings its panel', async () => {
+  it('closes the pane for another view', async () => {
     const { viewStore } = await open('sandbox', 390, 844)
-    select(viewStore, { type: 'server', server: s2 })
-    await patiently(() =>
-      expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('currentTerm'),
-    )
-    expect(wholeInView(logRows)).toBe(5)
-    viewStore.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
-    await page.getByRole('tab', { name: 'Server' }).click()
-    await patiently(() => expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1))
-    expect(serversInView()).toBe(5)
+    showPanel(viewStore, 'breakpoints')
+    await patiently(() => expect(wholeInView('[role=tab][aria-selected=true]')).toBe(1))
+    viewStore.setState({ stage: 'history' })
+    await patiently(() => expect(all('[role=tab]')).toEqual([]))
   })
 
   it.each([
@@ -190,7 +208,6 @@ describe('the layout of the screen', () => {
     [768, 1024],
     [640, 900],
     [844, 390],
-    [390, 844],
   ])('has the ring where the first page has it, at %i×%i', async (width, height) => {
     const { viewStore } = await open('intro', width, height)
     const first = stageBox()
@@ -233,8 +250,9 @@ describe('the layout of the screen', () => {
     [1440, 900],
     [390, 844],
   ])('begins a long story with a whole row, at %i×%i', async (width, height) => {
-    await crashOften(await open('sandbox', width, height))
-    await page.getByRole('tab', { name: 'Story' }).click()
+    const stores = await open('sandbox', width, height)
+    showPanel(stores.viewStore, 'story')
+    await crashOften(stores)
     await patiently(() => expect(wholeInView(`${storyRows}:last-child`)).toBe(1))
     const topRow = all(storyRows).find((row) => edgesInView(row).includes(true))
     expect(topRow && edgesInView(topRow)).toEqual([true, true])

@@ -83,8 +83,8 @@ it.each<[PicturePart[], string]>([
 })
 
 it.each<[PicturePart[], Partial<LogContent>]>([
-  [[], { valuesLength: 0, notesLength: 0, termLength: 0, hasSerials: false, hasFoot: false }],
-  [['values', 'terms', 'copies'], { valuesLength: 11, termLength: 1, hasFoot: false }],
+  [[], { valuesLength: 0, notesLength: 0, termLength: 0, hasSerials: false }],
+  [['values', 'terms', 'copies'], { valuesLength: 11, termLength: 1 }],
   [['sessions'], { notesLength: 12, hasSerials: true }],
 ])('with the parts %j, the logs keep room for what they show', (parts, content) => {
   const world = sampleWorld()

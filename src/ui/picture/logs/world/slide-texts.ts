@@ -61,7 +61,6 @@ export function logContent(
     notesLength: notes.title === 'voters' ? voters : others,
     hasSerials: showsSerials(parts),
     hasTwoNotes: notes.title === 'progress',
-    hasFoot: !view.isLocal,
   }
 }
 

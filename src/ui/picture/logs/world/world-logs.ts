@@ -58,6 +58,8 @@ interface Pictured {
 
 /** In pixels. Narrower logs have no room for empty columns. */
 const tightWidth = 340
+/** A narrower table is that of a phone, whose rows need the room of the legend. */
+const leastWidthForFoot = 480
 /** In narrower logs of a run, the entries need the room of the values. */
 const leastWidthForValues = { slide: 300, table: 560 }
 
@@ -94,8 +96,9 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
       valuesLength: hasValues ? content.valuesLength : 0,
       wordsWidth: view.isLocal ? wordsWidthOf(pictured, room) : 0,
       commandLength: view.isLocal ? 0 : commandLength(world),
+      hasFoot: !view.isLocal && room.width >= leastWidthForFoot,
       // A slide can't grow, so its lines give way to the rows.
-      linesAround: view.isLocal ? Math.min(lines, linesThatFit(content, room.height)) : lines,
+      linesAround: Math.min(lines, linesThatFit(content, room.height)),
     },
     start: view.start,
     end: Math.max(leastEnd, view.end, ...rows.map(({ log, lost }) => lastIndex(lost ?? log))),
