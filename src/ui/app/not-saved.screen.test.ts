@@ -10,7 +10,7 @@ import { drafts } from '../workshop/tasks'
 import { savedBy } from './testing/browser-outputs'
 import { drawn } from './testing/clock'
 import { openApp, sees, type OpenedApp } from './testing/open-app'
-import { becomes, one, seesTexts } from './testing/read-page'
+import { becomes, one, seesTexts, textsOf } from './testing/read-page'
 import { openSlides, questionForm, says } from './testing/slides'
 
 const notice = '[aria-label="Not saved"] [role=alert]'
@@ -88,7 +88,7 @@ it('stays dismissed until other work is not saved', async () => {
   await seesTexts(notice, [`Not saved: your code for “what-if”, and 1 more. ${reason}`])
 })
 
-const mapping = '{"fields":{"term":"epoch"}}'
+const mapping = '{"term":"epoch"}'
 
 async function typeMapping(): Promise<OpenedApp> {
   const trace = new TraceBuilder()
@@ -123,6 +123,9 @@ it.each([
     async make() {
       const app = await typeMapping()
       await app.press('Apply')
+      await drawn()
+      // A refused mapping would stay a draft, whose notice has the same words.
+      expect(textsOf('details [role=alert]')).toEqual([])
       return app
     },
   },
