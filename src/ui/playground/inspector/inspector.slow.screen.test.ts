@@ -304,8 +304,11 @@ describe('a server', () => {
   })
 
   it('draws a part of a long log and a large store, and reads the database only on request', async () => {
-    const { cluster, press } = await inspect(withLongLog(), server('S1'))
+    // Another server is shown first, so that the spy also sees a read when the panel of S1 opens.
+    const { cluster, viewStore, press } = await inspect(withLongLog(), server('S2'))
     const readDisk = vi.spyOn(cluster, 'readDisk')
+    select(viewStore, server('S1'))
+    await sees('Read it now')
     expect(section('Disk')).toMatch(/^Disk as recorded: too large .* entry 9901 .* entry 10000 /)
     expect(section('Disk')).not.toContain('entry 9900 ')
     expect(section('Disk')).toContain('The last 100 of 10,000 entries are shown.')
