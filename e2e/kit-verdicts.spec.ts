@@ -254,6 +254,8 @@ test.describe('with one server', () => {
       await page.goto(`${page.url().replace(/#.*/u, '')}#/demo/${demo}`)
       await cluster.until(({ mode, servers }, n) => mode === 'review' && servers.length === n, size)
     }
+    // While a demo is shown, the kit has only what it read before the sandbox was left.
+    await expect(cluster).toBeLinearizable()
     await page.evaluate(() => window.raft.backToOwn())
     await expect(cluster).toBeLinearizable()
   })
