@@ -32,6 +32,12 @@ it.each([
   expect(textsIn(width, lines)).toEqual(texts)
 })
 
+it('a second row of seats takes a line from the phrases', () => {
+  const counts = words.counts.map((count) => ({ ...count, rows: [...count.rows, ...count.rows] }))
+  const fitted = fitWords({ ...words, counts }, { width: 150, height: 2.2 * font, font })
+  expect(fitted.phrases).toEqual([])
+})
+
 it('all words fit on one line of the width that they ask for', () => {
   expect(fitWords(words, { width: widthOfWords(words, font), height: font, font })).toEqual(words)
 })

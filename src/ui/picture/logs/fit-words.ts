@@ -31,6 +31,8 @@ export function fitWords({ counts, phrases }: RowWords, room: WordsRoom): RowWor
   }
   const fitted = counts.flatMap((count): Count | [] => {
     if (!take(seatsLength(count))) return []
+    // Joint consensus has a second row of seats.
+    lines = Math.max(0, lines - (count.rows.length - 1))
     const text = [count.text, count.counted].find((each) => take(1.08 * lengthOf(each)))
     return { ...count, text: text ?? '' }
   })
