@@ -115,8 +115,8 @@ async function openCluster(page: Page, address: string): Promise<void> {
   await logs(page).waitFor()
 }
 
-/** Returns how long it took, in milliseconds. */
-function fillLogs(page: Page): Promise<number> {
+/** Starts nine servers, and fills their logs. Returns how long it took, in milliseconds. */
+export function fillLogs(page: Page): Promise<number> {
   return page.evaluate(async (length) => {
     const { raft } = window
     const noDelay = { lossPercent: 0, duplicatePercent: 0, delayMinMs: 0, delayMaxMs: 0 }
