@@ -169,7 +169,7 @@ async function playFromStop(raft: RaftPage): Promise<void> {
 async function forkAt(event: number, raft: RaftPage, debug: Debug): Promise<void> {
   await raft.pause()
   await debug.goTo(event)
-  await debug.pressInDetails('Branch here')
+  await debug.branchHere()
   await debug.untilPresent()
   await raft.play()
 }

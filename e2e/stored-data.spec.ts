@@ -106,7 +106,7 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
       const { event } = await tab.debug.where()
       await tab.crash('S2')
       await tab.debug.goTo(event)
-      await tab.debug.pressInDetails('Branch here')
+      await tab.debug.branchHere()
       await tab.debug.untilPresent()
       await tab.crash('S3')
       await tab.debug.openBranches()

@@ -33,15 +33,11 @@ export class Debug {
     this.differencesOnly = this.compare.getByRole('button', { name: 'Differences only' })
   }
 
-  /** Presses a button of the time bar's details, and closes them again. */
-  async pressInDetails(name: 'Branch here'): Promise<void> {
-    const more = this.page.getByRole('button', { name: 'More time controls' })
-    await more.click()
-    await this.page
-      .getByRole('group', { name: 'Events of the run' })
-      .getByRole('button', { name })
-      .click()
-    await more.click()
+  /** Begins a new branch at the moment that is shown, with its key. */
+  async branchHere(): Promise<void> {
+    const { branch } = await this.where()
+    await this.page.getByRole('slider', { name: 'Steps of the story' }).press('f')
+    await expect.poll(async () => (await this.where()).branch).not.toBe(branch)
   }
 
   async where(): Promise<Whereabouts> {

@@ -101,7 +101,7 @@ export class Figure8 {
   async backTo(event: number): Promise<void> {
     const { debug } = this
     await debug.goTo(event)
-    await debug.pressInDetails('Branch here')
+    await debug.branchHere()
     await debug.untilPresent()
     expect(await debug.logs()).toEqual({ S1: '1,2,4', S2: '1,2', S3: '1,2', S4: '1', S5: '1,3' })
   }

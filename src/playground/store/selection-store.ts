@@ -60,8 +60,6 @@ export interface ViewState {
   readonly renamedBranch: string | null
   /** What Back and Next move by. */
   readonly grain: Grain
-  /** Whether the time bar shows single events and a lane for each server. */
-  readonly hasTimeDetails: boolean
   /** The id of the field that takes the focus as soon as it is drawn. */
   readonly wantedField: 'command-line' | 'go-to-event' | null
   /** The servers that the user has moved. All others are on the ring. */
@@ -97,7 +95,6 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     comparedAtEnds: [],
     renamedBranch: null,
     grain: 'step',
-    hasTimeDetails: false,
     wantedField: null,
     moved: {},
     unfolded: [],

@@ -4,8 +4,10 @@ import type { Move } from '../../playground/debug/debugger'
 import { navigate } from '../../playground/store/navigate'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { leaveWhatIf } from '../../playground/store/what-if'
+import { watchesDemo } from '../../route'
 import type { Stores } from '../parts/stores'
 import { plainKey, type Action } from './action'
+import { showPanel } from './page-actions'
 import { goLive } from './playback/live'
 import { moveThroughRun } from './playback/use-move'
 import { playbacks, stepSpeed, type PlaybackEvent } from './playback/playbacks'
@@ -96,8 +98,13 @@ export const timeActions = {
   goToEvent: {
     label: 'Go to an event…',
     key: plainKey('G', 'go to an event by its number'),
-    run: ({ viewStore }) =>
-      viewStore.setState({ hasTimeDetails: true, wantedField: 'go-to-event' }),
+    run({ viewStore }) {
+      const { route } = viewStore.getState()
+      // A talk has no pane, and a stray key must not end it.
+      if (route.isPresenting || watchesDemo(route)) return
+      showPanel(viewStore, 'branches')
+      viewStore.setState({ wantedField: 'go-to-event' })
+    },
   },
   firstError: {
     label: 'First error',

@@ -1,18 +1,18 @@
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 
 import { describeStep, shortNames } from '../../judge/trace-run/trace-words'
 import { grouped } from '../../core/explain/words'
 import { timeActions } from '../actions/time-actions'
 import { Icon } from '../parts/Icon'
 import { useMedia } from '../parts/use-media'
-import { EventControls, MoveButton, Sentence, TimeBar } from '../controls/time/TimeBar'
+import { MoveButton, Sentence, TimeBar } from '../controls/time/TimeBar'
 import { NumberField } from '../controls/time/NumberField'
 import { Playhead, StepSlider, TermLine } from '../controls/time/StepSlider'
 import { placeBetween, termsOn } from '../controls/time/story-axis'
-import { TimelineSlider } from '../controls/time/TimelineSlider'
 import styles from '../controls/time/Transport.module.css'
 import { useIsPresenting } from '../playground/present/use-full-screen'
 import { usePageKeys } from './Presentation'
+import { TimelineSlider } from './timeline/TimelineSlider'
 import type { CursorProps } from './use-cursor'
 import { useTracePlayer, type TracePlayer } from './use-trace-player'
 
@@ -26,6 +26,7 @@ export function TraceTimeBar({ cursor, finding }: TraceTimeBarProps) {
   const { timeline, step, current } = cursor
   const player = useTracePlayer(cursor)
   const isPresenting = useIsPresenting()
+  const [hasDetails, setHasDetails] = useState(false)
   useKeys(player)
   const isAtError = current.some(({ event }) => event === timeline.violations[0]?.event)
   const text = (isAtError && finding) || describeStep(current[0] ?? step)
@@ -46,9 +47,23 @@ export function TraceTimeBar({ cursor, finding }: TraceTimeBarProps) {
         </button>
       }
       sentence={<Sentence text={text} isRunning={player.isPlaying} />}
-      ways={<Position cursor={cursor} isAtError={isAtError} />}
+      ways={
+        <>
+          <Position cursor={cursor} isAtError={isAtError} />
+          <button
+            type="button"
+            className={styles.move}
+            aria-label="More time controls"
+            aria-expanded={hasDetails}
+            title="Single events, and a lane for each server"
+            onClick={() => setHasDetails(!hasDetails)}
+          >
+            <Icon name="more" />
+          </button>
+        </>
+      }
       line={<Dots cursor={cursor} player={player} />}
-      details={<Details cursor={cursor} player={player} />}
+      details={hasDetails && <Details cursor={cursor} player={player} />}
     />
   )
 }
@@ -107,7 +122,7 @@ function Dots({ cursor: { timeline, step, current }, player }: PartProps) {
   )
 }
 
-/** The steps of the workshop are as small as its events, so it has buttons for larger moves. */
+/** The run by single events. The steps of the workshop are as small as its events, so it has buttons for larger moves. */
 function Details({ cursor: { run, scale }, player }: PartProps) {
   const isSmall = useMedia('(width < 37.5rem), (height < 31.25rem)')
   const isPresenting = useIsPresenting()
@@ -118,7 +133,16 @@ function Details({ cursor: { run, scale }, player }: PartProps) {
     </div>
   )
   return (
-    <EventControls player={player} buttons={buttons}>
+    <div className={styles.details} role="group" aria-label="Events of the run">
+      <div className={styles.row}>
+        <div className={styles.moves}>
+          <MoveButton player={player} to="start" />
+          <MoveButton player={player} to="previous" />
+          <MoveButton player={player} to="next" />
+          <MoveButton player={player} to="end" />
+        </div>
+        {buttons}
+      </div>
       <div data-unit={scale.unit}>
         <TimelineSlider
           player={player}
@@ -127,6 +151,6 @@ function Details({ cursor: { run, scale }, player }: PartProps) {
           isTight={isSmall || isPresenting || scale.unit === 'move'}
         />
       </div>
-    </EventControls>
+    </div>
   )
 }

@@ -46,8 +46,7 @@ export function useTracePlayer(cursor: Cursor): TracePlayer {
     last: timeline.last.event,
     numberOf: scale.numberOf,
     description: placeName(scale, step.event),
-    dragTo: goTo,
-    letGo: goTo,
+    goToEvent: goTo,
   }
 }
 

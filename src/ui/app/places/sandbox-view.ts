@@ -21,10 +21,7 @@ export function saveSandboxView(store: ViewStore): SandboxView {
 }
 
 /** The part of the view that belongs to one run. */
-type ViewOfRun = Pick<
-  ViewState,
-  keyof typeof nothingSelected | 'grain' | 'hasTimeDetails' | 'moved'
->
+type ViewOfRun = Pick<ViewState, keyof typeof nothingSelected | 'grain' | 'moved'>
 
 const nothingSelected = {
   selection: null,
@@ -38,7 +35,7 @@ const nothingSelected = {
 
 function viewOfRun(view: ViewState): ViewOfRun {
   const { selection, selectionBehind, selectionWithoutMenu, stage, compared } = view
-  const { comparedAtEnds, renamedBranch, grain, hasTimeDetails, moved } = view
+  const { comparedAtEnds, renamedBranch, grain, moved } = view
   const selected = { selection, selectionBehind, selectionWithoutMenu, renamedBranch }
-  return { ...selected, stage, compared, comparedAtEnds, grain, hasTimeDetails, moved }
+  return { ...selected, stage, compared, comparedAtEnds, grain, moved }
 }

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla'
 import { useFrameStore } from '../../parts/use-frame-store'
 import type { View } from './timeline-view'
 
-/** `xOf(view, width, event)` is where the timeline draws an event. */
+/** `xOf(view, width, event)` is where the time bar draws an event. */
 export interface LaneProps {
   readonly view: View
   readonly width: number
@@ -12,7 +12,7 @@ export interface LaneProps {
 
 const lanes = createStore<Readonly<Record<string, ComponentType<LaneProps>>>>(() => ({}))
 
-/** Adds a lane above the timeline, on the same axis. It renders nothing while it has nothing to show. */
+/** Adds a lane above the time bar’s line, on the same axis. It renders nothing while it has nothing to show. */
 export function addLane(name: string, Lane: ComponentType<LaneProps>): void {
   lanes.setState({ [name]: Lane })
 }
@@ -21,12 +21,12 @@ export function useHasLanes(): boolean {
   return useFrameStore(lanes, (all) => Object.keys(all).length > 0)
 }
 
-/** The lanes that lazily loaded parts have added. `left` is where the axis begins, in pixels. */
-export function ExtraLanes({ view, width, left }: LaneProps & { readonly left: number }) {
+/** The lanes that lazily loaded parts have added. */
+export function ExtraLanes({ view, width }: LaneProps) {
   const all = useFrameStore(lanes, (state) => state)
   if (width === 0) return null
   return (
-    <div style={{ marginLeft: left, maxWidth: width, overflowX: 'clip' }}>
+    <div style={{ maxWidth: width, overflowX: 'clip' }}>
       {Object.entries(all).map(([name, Lane]) => (
         <Lane key={name} view={view} width={width} />
       ))}

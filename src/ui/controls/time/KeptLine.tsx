@@ -1,4 +1,3 @@
-import type { Thinned } from '../../../playground/story/timeline/timeline-data'
 import { count, grouped } from '../../../core/explain/words'
 import { shownBranch } from '../../../playground/store/debug-store'
 import styles from '../../parts/Controls.module.css'
@@ -10,14 +9,14 @@ export function KeptLine() {
   return <p className={styles.say}>{useKeptWords()}</p>
 }
 
-export function useKeptWords(): string {
+function useKeptWords(): string {
   const { clusterStore, debugStore } = useStores()
   const spilled = useFrameStore(clusterStore, ({ audit }) => audit?.spilledRecords ?? 0, 1000)
   return useFrameStore(
     debugStore,
     (state) => {
-      const { length, earliest, timeline } = shownBranch(state)
-      return keptWords({ events: length, earliest, spilled, thinned: timeline.thinned })
+      const { length, earliest } = shownBranch(state)
+      return keptWords({ events: length, earliest, spilled })
     },
     1000,
   )
@@ -30,24 +29,13 @@ interface Kept {
   readonly earliest: number
   /** The number of events that are on disk instead of in memory. */
   readonly spilled: number
-  readonly thinned: Thinned
 }
 
 /** The text of the line, such as `118,204 events, 78,000 of them on disk.` */
-export function keptWords({ events, earliest, spilled, thinned }: Kept): string {
+export function keptWords({ events, earliest, spilled }: Kept): string {
   const all = count(events, 'event')
   const gone = earliest > 0 ? `; those before event ${grouped(earliest)} are no longer stored` : ''
   const disk = spilled > 0 ? `, ${grouped(spilled)} of them on disk` : ''
   const kept = gone === '' && disk === '' ? ', all stored' : `${disk}${gone}`
-  return `${all}${kept}.${thinnedWords(thinned)}`
-}
-
-function thinnedWords({ commits, commands, marks }: Thinned): string {
-  const left = [
-    ...(commits > 0 ? [count(commits, 'commit')] : []),
-    ...(commands > 0 ? [count(commands, 'command')] : []),
-    ...(marks > 0 ? [count(marks, 'old change')] : []),
-  ]
-  if (left.length === 0) return ''
-  return ` The timeline doesn’t show ${left.join(', ')}.`
+  return `${all}${kept}.`
 }

@@ -12,12 +12,12 @@ import { Playhead, StepSlider, TermLine, type StoryAxis } from './StepSlider'
 import { placeBetween, termAt, termsOn, viewOfAxis } from './story-axis'
 
 /** The story as a slider: a dot for each step, on a line in the colours of the terms. */
-export function StoryLine({ hasLanes }: { readonly hasLanes: boolean }) {
+export function StoryLine() {
   const { steps, current } = useStoryInGrain()
   const { cluster } = useStores()
   const { run } = useRequest('notice')
   const move = useMove()
-  const isLaneAdded = useHasLanes()
+  const hasLanes = useHasLanes()
   function goTo(place: number): void {
     const step = steps[place]
     if (step !== undefined) run(() => cluster.goTo(step.event))
@@ -29,7 +29,7 @@ export function StoryLine({ hasLanes }: { readonly hasLanes: boolean }) {
     <StepSlider
       label="Steps of the story"
       player={{ steps, current, goTo, move }}
-      above={(axis, width) => hasLanes && isLaneAdded && <Lanes {...{ axis, steps, width }} />}
+      above={(axis, width) => hasLanes && <Lanes {...{ axis, steps, width }} />}
     >
       {(axis, width) => (
         <>
@@ -75,5 +75,5 @@ function placeBetweenSteps(state: DebugState, story: readonly StoryStep[]): numb
 function Lanes({ axis, steps, width }: AxisProps) {
   const { debugStore } = useStores()
   const timeline = useFrameStore(debugStore, (state) => shownBranch(state).timeline, 500)
-  return <ExtraLanes view={viewOfAxis(axis, steps, timeline)} width={width} left={0} />
+  return <ExtraLanes view={viewOfAxis(axis, steps, timeline)} width={width} />
 }

@@ -3,8 +3,6 @@ import { useLayoutEffect, useRef, type ReactNode } from 'react'
 import type { Move } from '../../../playground/debug/debugger'
 import { timeActions } from '../../actions/time-actions'
 import { Icon } from '../../parts/Icon'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { rem, textScale } from '../../parts/text-scale'
 import { useSpokenSentence } from '../../parts/use-spoken'
 import styles from './Transport.module.css'
@@ -22,15 +20,13 @@ interface TimeBarProps {
   readonly ways: ReactNode
   /** The slider of the steps. */
   readonly line: ReactNode
-  /** Drawn only while the user has opened them. */
-  readonly details: ReactNode
+  /** Below the bar. */
+  readonly details?: ReactNode
 }
 
 /** The time bar of the sandbox, the workshop and Check: Back, Play and Next, a sentence, and a dot for each step. */
 export function TimeBar(props: TimeBarProps) {
   const { size, player, bands, play, speed, sentence, ways, line, details } = props
-  const { viewStore } = useStores()
-  const isOpen = useHasTimeDetails()
   return (
     <footer className={styles.bar} aria-label="Time" data-size={size}>
       {bands}
@@ -42,55 +38,11 @@ export function TimeBar(props: TimeBarProps) {
           {speed}
         </div>
         {sentence}
-        <div className={styles.ways}>
-          {ways}
-          <button
-            type="button"
-            className={styles.move}
-            aria-label="More time controls"
-            aria-expanded={isOpen}
-            title="Single events, and a lane for each server"
-            onClick={() => viewStore.setState({ hasTimeDetails: !isOpen })}
-          >
-            <Icon name="more" />
-          </button>
-        </div>
+        <div className={styles.ways}>{ways}</div>
         {line}
       </div>
-      {isOpen && details}
+      {details}
     </footer>
-  )
-}
-
-export function useHasTimeDetails(): boolean {
-  return useFrameStore(useStores().viewStore, (state) => state.hasTimeDetails)
-}
-
-interface EventControlsProps {
-  readonly player: Moves
-  /** The field of the event's number, and the page's further buttons. */
-  readonly field?: ReactNode
-  readonly buttons?: ReactNode
-  /** The lanes. */
-  readonly children: ReactNode
-}
-
-/** The details of a time bar: the run by single events. */
-export function EventControls({ player, field, buttons, children }: EventControlsProps) {
-  return (
-    <div className={styles.details} role="group" aria-label="Events of the run">
-      <div className={styles.row}>
-        <div className={styles.moves}>
-          <MoveButton player={player} to="start" />
-          <MoveButton player={player} to="previous" />
-          {field}
-          <MoveButton player={player} to="next" />
-          <MoveButton player={player} to="end" />
-        </div>
-        {buttons}
-      </div>
-      {children}
-    </div>
   )
 }
 

@@ -31,8 +31,5 @@ export interface EventPlayer extends Moves {
   readonly numberOf: (event: number) => number
   /** The shown event in words, for screen readers. */
   readonly description: string
-  /** The pointer is down at an event. */
-  readonly dragTo: (event: number) => void
-  /** The pointer is released at an event, which may be the end of the run. */
-  readonly letGo: (event: number, isEnd: boolean) => void
+  readonly goToEvent: (event: number) => void
 }

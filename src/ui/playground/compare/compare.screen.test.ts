@@ -5,7 +5,6 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import figure8 from '../../../runtime/scenario/testing/stories/figure-8.raft?raw'
 import { BranchesSection } from '../debugger/BranchesSection'
-import { BranchStrip } from '../debugger/BranchStrip'
 import { CompareView } from './CompareView'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
 import { all, rowsOf, textsOf } from '../../app/testing/read-page'
@@ -262,7 +261,7 @@ describe('the list of branches', () => {
   })
 
   it('gives it by a button too, and by leaving the field', async () => {
-    await open(shortFork, BranchesSection, BranchStrip)
+    await open(shortFork, BranchesSection)
     ;(await row('fork 1')).click()
     ;(await one(`${list} button`, 'Rename')).click()
     const input = await one(`${list} input`)
@@ -270,27 +269,12 @@ describe('the list of branches', () => {
     input.value = '(e) S1 commits'
     input.blur()
     await row('(e) S1 commits')
-    expect(await one('nav[aria-label="Branches"] [aria-current]', '(e) S1 commits')).toBeDefined()
   })
 
   it('goes to the start', async () => {
     await open(shortFork, BranchesSection)
     ;(await one('button', 'Reset to start')).click()
     await waitFor(() => expect(stores.debugStore.getState().moment?.event).toBe(0))
-  })
-})
-
-describe('the strip of branches', () => {
-  const strip = 'nav[aria-label="Branches"]'
-
-  it('is the way to the one that is shown, and goes where it is pressed', async () => {
-    await open(shortFork, BranchStrip)
-    await one(`${strip} [aria-current]`, 'fork 1')
-    expect(texts(`${strip} button`)).toEqual(['run 1', 'fork 1'])
-    ;(await one(`${strip} button`, 'run 1')).click()
-    await one(`${strip} [aria-current]`, 'run 1')
-    expect(stores.debugStore.getState().moment?.isEnd).toBe(true)
-    expect(texts(`${strip} button`)).toEqual(['run 1', 'fork 1'])
   })
 })
 

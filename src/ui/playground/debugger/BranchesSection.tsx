@@ -7,8 +7,6 @@ import { maxBranches } from '../../../playground/debug/branches/save-branch'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
 import { hasOwnRun } from '../../../route'
 import { ActionButton } from '../../actions/ActionButton'
-import { offerOf } from '../../actions/action'
-import { debuggerActions } from '../../actions/debugger-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { keyOf } from '../../parts/pressed-key'
@@ -20,6 +18,7 @@ import { rowOffer, rowSubject } from './branch-offers'
 import { actWords, beginningWords, branchRows, timeWords, type BranchRow } from './branch-rows'
 import styles from './BranchesSection.module.css'
 import { BranchName } from './BranchName'
+import { ShownMoment } from './ShownMoment'
 
 /** The list of branches, with the actions for each. */
 export function BranchesSection() {
@@ -76,13 +75,7 @@ export function BranchesSection() {
           </p>
         )}
       </Section>
-      <div className={controls.row}>
-        <ActionButton
-          className={controls.small}
-          offer={offerOf(debuggerActions.resetToStart, null)}
-          perform={perform}
-        />
-      </div>
+      <ShownMoment perform={perform} />
     </div>
   )
 }

@@ -46,7 +46,7 @@ describe('the fate of an entry', () => {
   it('has a bar for each moment, and leads into a future that loses the entry and back', async () => {
     runFewFutures()
     const view = { from: 0, to: 20, folds: [] }
-    const only = createElement(ExtraLanes, { view, width: 1000, left: 0 })
+    const only = createElement(ExtraLanes, { view, width: 1000 })
     const app = await openApp('#/sandbox', { header: plainHeader, scenario, only })
     const place = () => {
       const state = app.debugStore.getState()

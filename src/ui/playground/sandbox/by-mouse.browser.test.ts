@@ -192,7 +192,7 @@ describe('on a phone', () => {
     const topOf = (name: string) => button(name).element().getBoundingClientRect().y
     await actOn('S3', 'Crash')
     await expect.element(button('Back to the demo')).toBeVisible()
-    expect(topOf('More time controls')).toBe(topOf('Back to the demo'))
+    expect(topOf('Next step')).toBe(topOf('Back to the demo'))
   })
 
   it.each([844, 700])('a long verdict leaves room for the menu, %i pixels wide', async (width) => {

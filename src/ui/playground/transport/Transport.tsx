@@ -11,7 +11,7 @@ import {
   useMoves,
   WayButton,
 } from '../../controls/time/TimeButtons'
-import { Sentence, TimeBar, useHasTimeDetails } from '../../controls/time/TimeBar'
+import { Sentence, TimeBar } from '../../controls/time/TimeBar'
 import { isRunningLive, refreshMs, useShownSentence } from '../../controls/time/shown-sentence'
 import { StoryLine } from '../../controls/time/StoryLine'
 import { useFollowTime } from '../../controls/time/use-follow-time'
@@ -24,11 +24,9 @@ import { useFirstMistake } from './use-first-mistake'
 
 const RuleBand = lazy(async () => (await import('../debugger/RuleBand')).RuleBand)
 const StopBand = lazy(async () => (await import('../debugger/StopBand')).StopBand)
-const TimeDetails = lazy(async () => (await import('./TimeDetails')).TimeDetails)
 
 /** The time bar of the sandbox, with its speed, *Live*, and the story as a line. */
 export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'present' }) {
-  const hasDetails = useHasTimeDetails()
   return (
     <TimeBar
       size={size}
@@ -46,12 +44,7 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
       speed={<SpeedMenu />}
       sentence={<ShownSentence />}
       ways={<Ways isPresenting={size === 'present'} />}
-      line={<StoryLine hasLanes={!hasDetails} />}
-      details={
-        <Region name="The details of the time bar" isSmall>
-          <TimeDetails />
-        </Region>
-      }
+      line={<StoryLine />}
     />
   )
 }

@@ -1,5 +1,5 @@
 import { fireEvent } from '@testing-library/dom'
-import { createElement } from 'react'
+import { createElement, type ReactNode } from 'react'
 import { beforeEach, describe, expect, it } from 'vitest'
 
 import { s1, s2 } from '../../../core/server/testing/servers'
@@ -7,63 +7,39 @@ import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { panelOf } from '../../../playground/store/navigate'
+import { lookAtEvent } from '../../../playground/store/selection-store'
 import { inDetail, storyOf } from '../../../playground/story/story'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { controls, openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { all, attributesOf, becomes, seesTexts, shownTexts } from '../../app/testing/read-page'
-import { foldedPosition, foldsOf } from '../../controls/time/timeline-view'
-import styles from '../../controls/time/Timeline.module.css'
+import { all, attributesOf, becomes, seesTexts } from '../../app/testing/read-page'
 import lineStyles from '../../controls/time/StepSlider.module.css'
 import tooltipStyles from '../../controls/time/StepTooltip.module.css'
+import { BranchesSection } from '../debugger/BranchesSection'
 import { Transport } from './Transport'
 
 let stores: OpenedApp
 
 /** The time bar alone, with the page's keyboard shortcuts. */
-function TimeBar() {
+function TimeBar({ children }: { readonly children?: ReactNode }) {
   useShortcuts()
-  return createElement(Transport)
+  return createElement('div', null, children, createElement(Transport))
 }
 
 /** A run of three servers whose time is paused: S1 campaigns, wins and commits. */
-async function open(width: number, height: number): Promise<void> {
-  const only = createElement(TimeBar)
+async function open(width: number, height: number, above?: ReactNode): Promise<void> {
+  const only = createElement(TimeBar, null, above)
   stores = await openApp('#/sandbox', { header: plainHeader, size: { width, height }, only })
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })
   await becomes(pill, 'paused')
 }
 
-async function openDetails(): Promise<void> {
-  await open(1440, 900)
-  await stores.press('More time controls')
-  await becomes(() => slider()?.getAttribute('aria-valuenow'), String(length()))
-}
-
-const slider = () => document.querySelector<HTMLElement>('[aria-label=Timeline]')
 const pill = () => attributesOf('[data-testid=playback]', 'data-state')[0]
 const sentence = () => all('[data-testid=sentence]')[0]?.textContent
 const story = () => storyOf(shownBranch(stores.debugStore.getState()).timeline)
 const length = () => shownBranch(stores.debugStore.getState()).length
 const moment = () => stores.debugStore.getState().moment?.event ?? null
-/**
- * The position of an event on the timeline, as a fraction of its width. Quiet stretches are shortened there.
- */
-function partOf(event: number | null): number {
-  const folds = foldsOf(shownBranch(stores.debugStore.getState()).timeline)
-  return foldedPosition(folds, event ?? Infinity) / foldedPosition(folds, length())
-}
-const shown = () => stores.clusterStore.getState().world?.count
-const said = () => slider()?.getAttribute('aria-valuetext')
-
-function sliderNow(): HTMLElement {
-  const found = slider()
-  if (found === null) throw new Error('no slider')
-  return found
-}
-
-const disabled = () => attributesOf('button[aria-label]:disabled', 'aria-label')
-const playhead = () => all(`.${styles.playhead}`).map(({ style }) => style.transform)
 
 describe('the time bar', () => {
   beforeEach(async () => {
@@ -76,7 +52,7 @@ describe('the time bar', () => {
 
   const eventOf = (i: number) => story().at(i)?.event
 
-  it('has seven controls while the past is shown', async () => {
+  it('has six controls while the past is shown', async () => {
     await stores.cluster.goTo(12)
     await becomes(
       () => attributesOf('button, input, [role=slider]', 'aria-label'),
@@ -86,7 +62,6 @@ describe('the time bar', () => {
         'Next step',
         'Speed: 1/20×\nby step',
         'Live',
-        'More time controls',
         'Steps of the story',
       ],
     )
@@ -202,27 +177,16 @@ describe('the time bar', () => {
     await stores.press('Next step')
     await becomes(moment, story[0]?.event)
   })
-
-  it('opens its details for a number that is written', async () => {
-    await stores.user.keyboard('g')
-    await waitFor(() => expect(document.activeElement?.id).toBe('go-to-event'))
-    await stores.user.keyboard('5{Enter}')
-    await waitFor(() => expect(moment()).toBe(5))
-  })
 })
 
-describe('the details of the time bar', () => {
-  beforeEach(openDetails)
+describe('the time bar of a short run', () => {
+  beforeEach(() => open(1440, 900))
 
-  it('tell where the run is, and what happened there', async () => {
-    await waitFor(() => expect(said()).toMatch(new RegExp(`^Event ${length()}: .+\\.$`)))
-    expect(slider()?.getAttribute('aria-valuemax')).toBe(String(length()))
-  })
-
-  it('have a timeline with the keys of the page, which leaves Ctrl to the browser', async () => {
-    sliderNow().focus()
+  it('has a line with the keys of the page, which leaves Ctrl to the browser', async () => {
+    all('[role=slider]')[0]?.focus()
     await stores.user.keyboard('{Home}')
     await becomes(moment, 0)
+    await becomes(() => attributesOf('[aria-disabled=true]', 'aria-label'), ['Previous step'])
     await stores.user.keyboard('{ArrowRight}')
     await becomes(moment, story()[0]?.event)
     await stores.cluster.goTo(28)
@@ -232,32 +196,20 @@ describe('the details of the time bar', () => {
     await becomes(moment, null)
   })
 
-  it('select the shown event, and the selected event follows the time', async () => {
+  it('lets a selected event follow the time, and keeps any other selection', async () => {
     const selected = () => {
       const { selection } = stores.viewStore.getState()
       return selection?.type === 'event' ? selection.event : null
     }
     await stores.cluster.goTo(12)
-    await waitFor(() => expect(said()).toContain('Event 12:'))
-    await stores.press('Inspect the event')
-    const first = selected()
-    expect(first).not.toBeNull()
-    await stores.press('Next event')
-    await waitFor(() => expect(selected()).toBeGreaterThan(first ?? Infinity))
+    await becomes(pill, 'past')
+    lookAtEvent(stores.viewStore, 12)
+    await stores.user.keyboard('{Shift>}{ArrowRight}{/Shift}')
+    await waitFor(() => expect(selected()).toBeGreaterThan(12))
     stores.viewStore.setState({ selection: { type: 'server', server: s1 } })
-    await stores.press('Previous event')
+    await stores.user.keyboard('{Shift>}{ArrowLeft}{/Shift}')
     await waitFor(() => expect(moment()).toBe(12))
     expect(stores.viewStore.getState().selection).toEqual({ type: 'server', server: s1 })
-  })
-
-  it('draws the numbers of terms above the marks of quiet stretches', async () => {
-    await stores.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
-    for (let i = 0; i < 120; i++) await stores.cluster.request({ type: 'step' })
-    await stores.cluster.request({ type: 'crash', server: s1, fault: null })
-    await waitFor(() => {
-      const drawn = [...sliderNow().querySelectorAll(`.${styles.break}, .${styles.chip}`)]
-      expect(drawn.map((each) => each.textContent).join()).toMatch(/^,+1,2$/)
-    })
   })
 
   it('plays the recording on to its end', async () => {
@@ -300,83 +252,26 @@ describe('the details of the time bar', () => {
     await waitFor(() => expect(pill()).toBe('past'))
     expect(moment()).not.toBeNull()
   })
+})
+
+describe('the row below the branches', () => {
+  beforeEach(() => open(1440, 900, createElement(BranchesSection)))
+
+  it('takes the number of an event after G', async () => {
+    await stores.user.keyboard('g')
+    await waitFor(() => expect(document.activeElement?.id).toBe('go-to-event'))
+    expect(panelOf(stores.viewStore.getState().route)).toBe('branches')
+    await stores.user.keyboard('5{Enter}')
+    await waitFor(() => expect(moment()).toBe(5))
+  })
 
   it('forks from the moment that is shown', async () => {
     await stores.cluster.goTo(12)
     await waitFor(() => expect(pill()).toBe('past'))
     await stores.press('Branch here')
     await waitFor(() => expect(pill()).toBe('paused'))
-    await seesTexts('nav [aria-current]', ['fork 1'])
+    expect(shownBranch(stores.debugStore.getState()).name).toBe('fork 1')
     expect(shownBranch(stores.debugStore.getState()).base).toBe(12)
-  })
-
-  it('comes nearer around the moment, and goes back to the whole run', async () => {
-    await stores.cluster.goTo(20)
-    expect(length()).toBeGreaterThan(40)
-    await stores.press('Zoom in')
-    /** The numbers of the axis with their positions. */
-    const axis = () =>
-      [...document.querySelectorAll('[aria-label=Timeline] text')].map(
-        (text) => `${text.textContent} ${text.parentElement?.getAttribute('transform')}`,
-      )
-    await waitFor(() => expect(axis().some((text) => text.startsWith('20'))).toBe(true))
-    const near = axis()
-    await stores.press('Zoom out')
-    await waitFor(() => expect(axis()).not.toEqual(near))
-  })
-
-  it('goes where it is dragged, and back to the present at the end', async () => {
-    await seesTexts('[data-axis] text', ['0 (0 s)', '10 (0.01 s)', '20 (0.03 s)'])
-    fireEvent.pointerDown(sliderNow(), { clientX: 450 })
-    await becomes(moment, 26)
-    fireEvent.pointerMove(sliderNow(), { clientX: 700 })
-    await becomes(moment, 52)
-    fireEvent.pointerUp(sliderNow(), { clientX: 600 })
-    await becomes(
-      () => [moment(), length(), shown(), pill(), ...playhead()],
-      [41, 74, 41, 'past', 'translateX(602px)'],
-    )
-    fireEvent.pointerDown(sliderNow(), { clientX: 800, button: 2 })
-    fireEvent.pointerUp(sliderNow(), { clientX: 800, button: 2 })
-    await stores.cluster.settled()
-    expect(moment()).toEqual(41)
-    fireEvent.pointerDown(sliderNow(), { clientX: 600 })
-    fireEvent.pointerMove(sliderNow(), { clientX: 897 })
-    fireEvent.pointerUp(sliderNow(), { clientX: 897 })
-    await becomes(() => [moment(), pill()], [null, 'paused'])
-  })
-
-  it('names the event under a mouse, and a click near a mark goes to the mark', async () => {
-    const hover = `.${styles.hover}`
-    const leads = 17
-    const clientX = partOf(leads) * 900 + 3
-    await becomes(playhead, ['translateX(900px)'])
-    fireEvent.pointerMove(sliderNow(), { clientX: 800, pointerType: 'mouse' })
-    await seesTexts(hover, ['63, 0.25 s: only heartbeats'])
-    expect(attributesOf(`${hover} span`, 'data-left')).toEqual(['true'])
-    fireEvent.pointerMove(sliderNow(), { clientX, pointerType: 'mouse' })
-    expect(await shownTexts(hover, 1)).toMatchInlineSnapshot(`
-      [
-        "17, 0.03 s: S1 leads term 1",
-      ]
-    `)
-    fireEvent.pointerDown(sliderNow(), { clientX })
-    fireEvent.pointerUp(sliderNow(), { clientX })
-    await becomes(moment, leads)
-    await seesTexts(hover, [])
-  })
-
-  it('have buttons for single events and the ends', async () => {
-    await stores.cluster.goTo(28)
-    await stores.press('Previous event')
-    await becomes(said, 'Event 26: S3 appends 1 entry from S1: its log now ends at index 1 (§5.3).')
-    await stores.press('Start of the run')
-    await becomes(
-      () => attributesOf('[aria-disabled=true]', 'aria-label'),
-      ['Previous step', 'Previous event'],
-    )
-    await stores.press('End of the run')
-    await becomes(moment, null)
   })
 
   it('forgets a typed number on Escape, but keeps a word, which leads nowhere', async () => {
@@ -389,14 +284,6 @@ describe('the details of the time bar', () => {
     await stores.cluster.settled()
     expect(field()[0]).toContain('x')
     expect(moment()).toBeNull()
-  })
-
-  it('zooms in no further than to forty events', async () => {
-    await stores.press('Zoom in')
-    await becomes(disabled, ['Zoom in'])
-    await seesTexts('[data-axis] text', ['20 (0.03 s)'])
-    await stores.press('Zoom out')
-    await becomes(disabled, ['Zoom out'])
   })
 })
 
@@ -419,10 +306,12 @@ crash S2 erase
 restart S2
 timeout S3
 settle`
-    stores = await openApp('#/sandbox', { scenario, only: createElement(Transport) })
+    stores = await openApp('#/sandbox', {
+      scenario,
+      only: createElement(TimeBar, null, createElement(BranchesSection)),
+    })
     stores.cluster.setBreakpoints([])
     await stores.cluster.goTo(1)
-    await stores.press('More time controls')
     await stores.press('First error')
     await becomes(moment, 7)
     await becomes(() => controls('First error'), [])

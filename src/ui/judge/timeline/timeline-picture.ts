@@ -6,7 +6,14 @@ import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
 import { chipWidth, tintOf as usualTintOf } from '../../parts/server/server-view'
-import { axisEvents, eventsIn, exactEventAtX, xOf, eventAtX, type View } from './timeline-view'
+import {
+  axisEvents,
+  eventsIn,
+  exactEventAtX,
+  xOf,
+  eventAtX,
+  type View,
+} from '../../controls/time/timeline-view'
 
 /** The timeline as rectangles: a row for each server, the role by height, the term by colour. */
 interface TimelinePicture {

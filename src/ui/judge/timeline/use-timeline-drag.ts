@@ -4,8 +4,14 @@ import { countThrough } from '../../../playground/story/timeline/event-list'
 import type { TimelineMark } from '../../../playground/story/timeline/mark'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { slice } from '../../../core/lib/persistent-list'
-import type { EventPlayer } from './player'
-import { eventAtX, eventsIn, exactEventAtX, xOf, type View } from './timeline-view'
+import type { EventPlayer } from '../../controls/time/player'
+import {
+  eventAtX,
+  eventsIn,
+  exactEventAtX,
+  xOf,
+  type View,
+} from '../../controls/time/timeline-view'
 
 /** The pointer goes to the end if it is at most this many pixels away from it. */
 const atEnd = 4
@@ -35,10 +41,10 @@ export function useTimelineDrag(picture: Picture, onHold: (isHeld: boolean) => v
     pointer.clientX - pointer.currentTarget.getBoundingClientRect().left
   const end = (pointer: PointerEvent<HTMLDivElement>) => {
     if (down.current === null) return
-    const { event, isEnd } = targetOf(picture, xIn(pointer), down.current.isDrag)
+    const event = targetOf(picture, xIn(pointer), down.current.isDrag)
     down.current = null
     onHold(false)
-    player.letGo(event, isEnd)
+    player.goToEvent(event)
   }
   const props: TimelineDrag['props'] = {
     onPointerDown(pointer) {
@@ -48,7 +54,7 @@ export function useTimelineDrag(picture: Picture, onHold: (isHeld: boolean) => v
       setHover(null)
       onHold(true)
       pointer.currentTarget.setPointerCapture(pointer.pointerId)
-      player.dragTo(targetOf(picture, x, false).event)
+      player.goToEvent(targetOf(picture, x, false))
     },
     onPointerMove(pointer) {
       const x = xIn(pointer)
@@ -58,7 +64,7 @@ export function useTimelineDrag(picture: Picture, onHold: (isHeld: boolean) => v
       }
       const isDrag = down.current.isDrag || Math.abs(x - down.current.x) >= leastDrag
       down.current = { x: down.current.x, isDrag }
-      if (isDrag) player.dragTo(targetOf(picture, x, true).event)
+      if (isDrag) player.goToEvent(targetOf(picture, x, true))
     },
     onPointerUp: end,
     onPointerCancel: end,
@@ -67,14 +73,14 @@ export function useTimelineDrag(picture: Picture, onHold: (isHeld: boolean) => v
   return { props, hover }
 }
 
-/** The event that the pointer goes to, and whether it is the end of the run. */
-function targetOf({ player, view, width }: Picture, x: number, isDrag: boolean) {
+/** The event that the pointer goes to. */
+function targetOf({ player, view, width }: Picture, x: number, isDrag: boolean): number {
   const { timeline, earliest, last } = player
   const mark = isDrag ? null : markNear(timeline, view, width, x)
-  if (mark !== null) return { event: mark.event, isEnd: mark.event >= last }
+  if (mark !== null) return mark.event
   const event = Math.min(Math.max(eventAtX(view, width, x), earliest), last)
-  const isEnd = event >= last || (x >= width - atEnd && eventsIn(view).last >= last)
-  return { event: isEnd ? last : event, isEnd }
+  const isEnd = x >= width - atEnd && eventsIn(view).last >= last
+  return isEnd ? last : event
 }
 
 /** How near to a mark the pointer has to be, in pixels. */

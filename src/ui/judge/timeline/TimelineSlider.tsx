@@ -1,23 +1,27 @@
-import { useMemo, useState, type ComponentType } from 'react'
+import { useMemo, useState } from 'react'
 
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { Icon } from '../../parts/Icon'
 import { useSize } from '../../parts/use-size'
 import { Tool } from '../../picture/tools/Tool'
-import type { EventPlayer } from './player'
+import type { EventPlayer } from '../../controls/time/player'
 import styles from './Timeline.module.css'
 import { TimelinePicture, TimelineHover } from './TimelinePicture'
-import { foldsOf, maxZoom, foldedPosition, viewOf, xOf, type View } from './timeline-view'
-import { sliderKeys } from './use-move-keys'
+import {
+  foldsOf,
+  maxZoom,
+  foldedPosition,
+  viewOf,
+  xOf,
+  type View,
+} from '../../controls/time/timeline-view'
+import { sliderKeys } from '../../controls/time/use-move-keys'
 import { useTimelineDrag } from './use-timeline-drag'
 
 interface TimelineSliderProps {
   readonly player: EventPlayer
   /** The servers' names, if their own are too long. */
   readonly names?: readonly string[]
-  readonly selected?: string | null
-  /** Whether the shown event is not the present of a cluster that runs. */
-  readonly isPast?: boolean
   /** Whether there is only room for thin lanes, without names and zoom. */
   readonly isTight?: boolean
   /** The events that a verdict rests on. */
@@ -25,8 +29,6 @@ interface TimelineSliderProps {
     readonly event: number
     readonly mark: 'forbidden' | 'proof' | null
   }[]
-  /** More lanes above, with the same scale. */
-  readonly Lanes?: ComponentType<{ view: View; width: number; left: number }>
 }
 
 /**
@@ -34,7 +36,7 @@ interface TimelineSliderProps {
  * commits are marked above. It is also a slider whose handle is at the shown event.
  */
 export function TimelineSlider(props: TimelineSliderProps) {
-  const { player, selected = null, isPast = true, isTight = false, marks = [], Lanes } = props
+  const { player, isTight = false, marks = [] } = props
   const { timeline, servers, event, numberOf } = player
   const [track, size] = useSize<HTMLDivElement>()
   const width = size?.width ?? 0
@@ -51,48 +53,42 @@ export function TimelineSlider(props: TimelineSliderProps) {
     }
   }
   return (
-    <>
-      {Lanes && <Lanes view={view} width={width} left={40} />}
-      <div className={styles.timeline} data-tight={isTight} style={{ height: bottom + 15 }}>
-        {!isTight && (
-          <TimelineLabels servers={props.names ?? servers} selected={selected} pitch={pitch} />
+    <div className={styles.timeline} data-tight={isTight} style={{ height: bottom + 15 }}>
+      {!isTight && <TimelineLabels servers={props.names ?? servers} pitch={pitch} />}
+      <div
+        ref={track}
+        className={styles.track}
+        role="slider"
+        tabIndex={0}
+        aria-label="Timeline"
+        aria-valuemin={numberOf(player.earliest)}
+        aria-valuemax={numberOf(player.last)}
+        aria-valuenow={numberOf(event)}
+        aria-valuetext={player.description}
+        onKeyDown={sliderKeys(player.move)}
+        {...drag.props}
+      >
+        {width > 0 && (
+          <>
+            <TimelinePicture {...{ timeline, servers, view, width, pitch }} />
+            {marks
+              .filter(({ mark }) => mark === 'proof')
+              .map((each) => (
+                <div key={each.event} className={styles.proof} {...lineAt(each.event)} />
+              ))}
+            <div
+              className={styles.playhead}
+              data-mark={marks.find((each) => each.event === event)?.mark}
+              {...lineAt(event)}
+            />
+          </>
         )}
-        <div
-          ref={track}
-          className={styles.track}
-          role="slider"
-          tabIndex={0}
-          aria-label="Timeline"
-          aria-valuemin={numberOf(player.earliest)}
-          aria-valuemax={numberOf(player.last)}
-          aria-valuenow={numberOf(event)}
-          aria-valuetext={player.description}
-          onKeyDown={sliderKeys(player.move)}
-          {...drag.props}
-        >
-          {width > 0 && (
-            <>
-              <TimelinePicture {...{ timeline, servers, view, width, pitch }} />
-              {marks
-                .filter(({ mark }) => mark === 'proof')
-                .map((each) => (
-                  <div key={each.event} className={styles.proof} {...lineAt(each.event)} />
-                ))}
-              <div
-                className={styles.playhead}
-                data-past={isPast}
-                data-mark={marks.find((each) => each.event === event)?.mark}
-                {...lineAt(event)}
-              />
-            </>
-          )}
-          {drag.hover !== null && (
-            <TimelineHover player={player} view={view} width={width} x={drag.hover} />
-          )}
-        </div>
-        {!isTight && <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />}
+        {drag.hover !== null && (
+          <TimelineHover player={player} view={view} width={width} x={drag.hover} />
+        )}
       </div>
-    </>
+      {!isTight && <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />}
+    </div>
   )
 }
 
@@ -106,20 +102,14 @@ interface TimelineLabelsProps {
   readonly servers: readonly string[]
   /** The distance between two lanes. */
   readonly pitch: number
-  readonly selected: string | null
 }
 
-/** The servers' names. Where there is too little room for all, only the selected server's. */
-function TimelineLabels({ servers, pitch, selected }: TimelineLabelsProps) {
+/** The servers' names, if their lanes are far enough apart. */
+function TimelineLabels({ servers, pitch }: TimelineLabelsProps) {
   return (
     <div className={styles.labels} aria-hidden="true">
       {servers.map((id, i) => (
-        <span
-          key={id}
-          style={{ top: 13 + (i + 0.5) * pitch - 8 }}
-          data-selected={id === selected}
-          hidden={servers.length > 7 && id !== selected}
-        >
+        <span key={id} style={{ top: 13 + (i + 0.5) * pitch - 8 }} hidden={servers.length > 7}>
           {id}
         </span>
       ))}
