@@ -69,7 +69,7 @@ export class Scenario {
   }
 
   async step(): Promise<void> {
-    await this.button('Step').click()
+    await this.page.getByRole('tabpanel').getByRole('button', { name: 'Step', exact: true }).click()
   }
 
   /** Presses "Copy link" and returns the clipboard's text. */

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { StageView, Selection } from '../../runtime/recording/shared-run'
 import type { Page, Route } from '../../route'
+import type { Conversation } from '../debug/debugger'
 
 export type { Selection } from '../../runtime/recording/shared-run'
 
@@ -74,7 +75,8 @@ export interface ViewState {
   readonly lessonsDone: readonly string[]
 }
 
-export const grains = ['step', 'substep', 'event'] as const
+/** The time bar offers `step` and `message`. Demos, links and frames also choose the other two. */
+export const grains = ['step', 'message', 'substep', 'event'] as const
 export type Grain = (typeof grains)[number]
 
 export type ViewStore = StoreApi<ViewState>
@@ -108,6 +110,12 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
 
 export function select(store: ViewStore, selection: Selection | null): void {
   store.setState({ selection })
+}
+
+/** The selected server or link, while Back and Next move by message. */
+export function conversationOf({ grain, selection }: ViewState): Conversation | null {
+  const isConversation = selection?.type === 'server' || selection?.type === 'link'
+  return grain === 'message' && isConversation ? selection : null
 }
 
 /** Selects an event and opens its panel. */

@@ -184,7 +184,7 @@ export const timeActions = {
 } satisfies Readonly<Record<string, Action<TimeSubject>>>
 
 function moves(to: Move) {
-  return ({ cluster, viewStore }: Stores) => moveThroughRun(cluster, to, viewStore.getState().grain)
+  return ({ cluster, viewStore }: Stores) => moveThroughRun(cluster, to, viewStore.getState())
 }
 
 function whyNotBack({ event, earliest }: TimeSubject): string | null {

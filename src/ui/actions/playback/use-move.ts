@@ -4,7 +4,11 @@ import { createStore } from 'zustand/vanilla'
 import { weakMemoize } from '../../../core/lib/memoize'
 import type { AnyMove, Debugger, Move } from '../../../playground/debug/debugger'
 import { moveScenario } from '../../../playground/store/scenario-run-store'
-import type { Grain } from '../../../playground/store/selection-store'
+import {
+  conversationOf,
+  type Grain,
+  type ViewState,
+} from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 
@@ -12,7 +16,7 @@ export function useMove(): (to: Move) => void {
   const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
   return useCallback(
-    (to) => run(() => moveThroughRun(cluster, to, viewStore.getState().grain)),
+    (to) => run(() => moveThroughRun(cluster, to, viewStore.getState())),
     [cluster, viewStore, run],
   )
 }
@@ -20,6 +24,7 @@ export function useMove(): (to: Move) => void {
 /** What Back and Next do in the finer grains. */
 const finerMoves: Readonly<Record<Grain, Partial<Record<Move, AnyMove>>>> = {
   step: {},
+  message: {},
   substep: { nextStep: 'nextSubstep', previousStep: 'previousSubstep' },
   event: { nextStep: 'next', previousStep: 'previous' },
 }
@@ -33,13 +38,14 @@ export const busyStoreOf = weakMemoize(() => createStore<string | null>(() => nu
 
 /**
  * A move as a button or a key makes it. `nextStep` plays the events that lead to the step, unless motion is reduced.
- * At the end of the run, moving on executes the next line of a running scenario.
+ * At the end of the run, moving on executes the next line of a running scenario. The `view` chooses the size of a step.
  */
 export async function moveThroughRun(
   cluster: Debugger,
   move: Move,
-  grain: Grain = 'step',
+  view?: ViewState,
 ): Promise<void> {
+  const grain = view?.grain ?? 'step'
   if (busyStoreOf(cluster).getState() !== null) return
   const to = inGrain(move, grain)
   const { moment, live, shown, pausedAt, work } = cluster.state()
@@ -49,7 +55,9 @@ export async function moveThroughRun(
   // Moves wait for each other, and running on may take long.
   if (work !== null && isOn) return
   if (work !== null) cluster.stopRunning()
-  if (to === 'end' && shown === live && pausedAt !== null) await backToPresent(cluster)
+  const isByMessage = view?.grain === 'message' && (move === 'nextStep' || move === 'previousStep')
+  if (isByMessage) await cluster.moveByMessage(isOn ? 'next' : 'previous', conversationOf(view))
+  else if (to === 'end' && shown === live && pausedAt !== null) await backToPresent(cluster)
   else if (isStep && !isMotionReduced()) await cluster.playNextStep(to, true)
   else await cluster.move(to, true)
 }

@@ -34,7 +34,8 @@ export function useSubject(): { subject: Subject | undefined; isAtMoment: boolea
     const { steps } = shownStoryOf(state, grain !== 'step')
     const event = state.playingTo ?? state.moment?.event ?? shownBranch(state).length
     const step = steps[stepAt(steps, event)]
-    return { subject: step?.subject, isAtMoment: grain !== 'event' && step?.event === event }
+    const isByStory = grain === 'step' || grain === 'substep'
+    return { subject: step?.subject, isAtMoment: isByStory && step?.event === event }
   })
 }
 

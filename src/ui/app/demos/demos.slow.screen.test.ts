@@ -98,10 +98,10 @@ describe('the link Sandbox', () => {
 
   it('moves by step again after the whole run of a demo', async () => {
     const app = await openSlides('#/demo/split-vote?panel=story')
-    const grain = () => textsOf('body *').filter((text) => /(in detail|by step)$/u.test(text))
+    const grain = () => textsOf('body *').filter((text) => text.endsWith('in detail'))
     await app.press('Stop presenting')
     await becomes(() => grain()[0], expect.stringMatching(/in detail$/u))
     await app.press('Sandbox')
-    await becomes(() => grain()[0], expect.stringMatching(/by step$/u))
+    await becomes(() => textsOf('[aria-label="Move by"] [aria-pressed=true]'), ['Step'])
   })
 })

@@ -14,7 +14,10 @@ interface TimeBarProps {
   /** Above the bar. */
   readonly bands?: ReactNode
   readonly play: ReactNode
-  readonly speed?: ReactNode
+  /** After Next: the size of a step, and the speed. */
+  readonly pace?: ReactNode
+  /** Says what Back and Next are limited to. */
+  readonly chip?: ReactNode
   readonly sentence: ReactNode
   /** Says where in the run the user is, and leads elsewhere. */
   readonly ways: ReactNode
@@ -26,7 +29,7 @@ interface TimeBarProps {
 
 /** The time bar of the sandbox, the workshop and Check: Back, Play and Next, a sentence, and a dot for each step. */
 export function TimeBar(props: TimeBarProps) {
-  const { size, player, bands, play, speed, sentence, ways, line, details } = props
+  const { size, player, bands, play, pace, chip, sentence, ways, line, details } = props
   return (
     <footer className={styles.bar} aria-label="Time" data-size={size}>
       {bands}
@@ -35,11 +38,14 @@ export function TimeBar(props: TimeBarProps) {
           <MoveButton player={player} to="previousStep" />
           {play}
           <MoveButton player={player} to="nextStep" />
-          {speed}
+          {pace}
         </div>
         {sentence}
         <div className={styles.ways}>{ways}</div>
-        {line}
+        <div className={styles.axis}>
+          {line}
+          {chip}
+        </div>
       </div>
       {details}
     </footer>

@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react'
 import { speed } from '../../../core/explain/words'
 import { isInPast, type DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { grains, type Grain } from '../../../playground/store/selection-store'
+import type { Grain } from '../../../playground/store/selection-store'
 import { inDetail, storyOf } from '../../../playground/story/story'
 import { hasOwnRun, watchesDemo } from '../../../route'
 import { ActionButton } from '../../actions/ActionButton'
@@ -43,7 +43,7 @@ function hasNextStep(state: DebugState, grain: Grain): boolean {
   if (state.shown === state.live) return true
   const { timeline, length } = shownBranch(state)
   const steps = grain === 'substep' ? inDetail(storyOf(timeline)) : storyOf(timeline)
-  const end = grain === 'event' ? length : (steps.at(-1)?.event ?? 0)
+  const end = grain === 'event' || grain === 'message' ? length : (steps.at(-1)?.event ?? 0)
   return end > (state.moment?.event ?? length)
 }
 
@@ -89,16 +89,20 @@ export function WayButton({ action, ...attributes }: WayButtonProps) {
   )
 }
 
-const grainWords = { step: 'by step', substep: 'in detail', event: 'by event' }
+/** The sizes of step that have no button. A demo or a link can choose them. */
+const grainNotes: Readonly<Partial<Record<Grain, string>>> = {
+  substep: '\nin detail',
+  event: '\nby event',
+}
 
-/** What Back and Next move by, and the speed of the cluster and of replays. */
+/** The speed of the cluster and of replays. */
 export function SpeedMenu() {
   const { perMille, send } = usePlayback()
   const { viewStore } = useStores()
   const grain = useFrameStore(viewStore, (state) => state.grain)
   return (
     <div className={styles.speed}>
-      <MenuButton name="Speed" text={`${speed(perMille)}\n${grainWords[grain]}`}>
+      <MenuButton name="Speed" text={`${speed(perMille)}${grainNotes[grain] ?? ''}`}>
         {speeds.toReversed().map((each) => (
           <MenuItem
             key={each}
@@ -106,15 +110,6 @@ export function SpeedMenu() {
             note={each === 1000 ? 'real time' : undefined}
             isChosen={each === perMille}
             onChoose={() => send({ type: 'choose', perMille: each })}
-          />
-        ))}
-        <hr />
-        {grains.map((each) => (
-          <MenuItem
-            key={each}
-            label={`Move ${grainWords[each]}`}
-            isChosen={each === grain}
-            onChoose={() => viewStore.setState({ grain: each })}
           />
         ))}
       </MenuButton>

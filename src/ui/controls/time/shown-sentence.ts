@@ -2,6 +2,7 @@ import { describeStep } from '../../../core/explain/sentences'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
+import type { StoryStep } from '../../../playground/story/story-step'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
 import type { ViewState } from '../../../playground/store/selection-store'
@@ -60,16 +61,17 @@ export function sentenceOf(
   const { timeline, length } = shownBranch(state)
   const story = grain === 'substep' ? inDetail(storyOf(timeline)) : storyOf(timeline)
   const step = story[stepAt(story, playingTo ?? moment?.event ?? length)]
-  const isPassing = isReplaying || playingTo !== null || work !== null
-  // A command's step grows with each of its events, and would hide them all.
-  const isCommand = step?.subject?.type === 'entry' && step.kind !== 'violation' && !step.isMistake
-  const told = grain === 'event' && isCommand ? undefined : step
+  // A move by message keeps its moment on the screen until it has found the next.
+  const isSearching = work !== null && (grain !== 'message' || moment === null)
+  const isPassing = isReplaying || playingTo !== null || isSearching
+  const told = givesWayToEvents(step, grain) ? undefined : step
   const single = isPassing ? null : eventBetweenSteps(state, told, moment?.recent ?? lately)
   if (single !== null) return { text: describeStep(single), event: single.event }
   const now = headlineOf(moment?.world ?? world).sentence
   const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)
   const isHeldByNext = work !== null && moment?.event === ranOn?.event
   if (isQuiet && (moment === null || isHeldByNext) && world?.perMille === 0) {
+    if (grain === 'message') return { text: `No new message to stop at. ${now}`, event: null }
     // The story tells only once that a server cannot win, however often it tries.
     const term = termAt(timeline, moment?.event ?? length)
     const quiet =
@@ -88,4 +90,13 @@ export function sentenceOf(
   const isRunning = moment === null && world?.perMille !== 0
   const isCopying = isRunning && step.isUnderWay === true && step.subject?.type === 'entry'
   return { text: isCopying ? `${step.title}.` : step.sentence, event: step.event }
+}
+
+/** Whether the event at which a step ends is told by itself. A violation or a mistake is always told by its step. */
+function givesWayToEvents(step: StoryStep | undefined, grain: ViewState['grain']): boolean {
+  if (step === undefined || step.kind === 'violation' || step.isMistake) return false
+  // A step sums up many messages, also those of other conversations.
+  if (grain === 'message') return step.kind !== 'fault'
+  // A command's step grows with each of its events, and would hide them all.
+  return grain === 'event' && step.subject?.type === 'entry'
 }

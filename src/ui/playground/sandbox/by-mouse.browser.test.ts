@@ -189,10 +189,13 @@ describe('on a phone', () => {
 
   it('the way back from a “what if” shares one row with the time controls', async () => {
     await openSite('#/demo/split-vote?panel=story', { size: [390, 844] })
-    const topOf = (name: string) => button(name).element().getBoundingClientRect().y
+    function middleOf(name: string): number {
+      const { y, height } = button(name).element().getBoundingClientRect()
+      return y + height / 2
+    }
     await actOn('S3', 'Crash')
     await expect.element(button('Back to the demo')).toBeVisible()
-    expect(topOf('Next step')).toBe(topOf('Back to the demo'))
+    expect(middleOf('Next step')).toBe(middleOf('Back to the demo'))
   })
 
   it.each([844, 700])('a long verdict leaves room for the menu, %i pixels wide', async (width) => {

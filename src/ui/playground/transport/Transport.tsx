@@ -20,12 +20,14 @@ import { recentSteps, useUnreadStep } from '../../controls/time/use-unread-step'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useMedia } from '../../parts/use-media'
+import { ConversationChip, StepSize } from './StepSize'
 import { useFirstMistake } from './use-first-mistake'
 
 const RuleBand = lazy(async () => (await import('../debugger/RuleBand')).RuleBand)
 const StopBand = lazy(async () => (await import('../debugger/StopBand')).StopBand)
 
-/** The time bar of the sandbox, with its speed, *Live*, and the story as a line. */
+/** The time bar of the sandbox, with the size of a step, its speed, *Live*, and the story as a line. */
 export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'present' }) {
   return (
     <TimeBar
@@ -41,7 +43,13 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
         </>
       }
       play={<PlayButton />}
-      speed={<SpeedMenu />}
+      pace={
+        <>
+          <StepSize />
+          <SpeedMenu />
+        </>
+      }
+      chip={<ConversationChip />}
       sentence={<ShownSentence />}
       ways={<Ways isPresenting={size === 'present'} />}
       line={<StoryLine />}
@@ -52,10 +60,15 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
 /** In Present, a demo has no header, so it needs a way on. */
 function Ways({ isPresenting }: { readonly isPresenting: boolean }) {
   const isDemo = useFrameStore(useStores().viewStore, ({ route }) => watchesDemo(route))
+  const isNarrow = useMedia('(width < 37.5rem)')
   return (
     <>
-      <WayButton action={timeActions.backToSource} data-way="back" />
-      <WayButton action={timeActions.backToOwn} data-way="back" />
+      <WayButton action={timeActions.backToSource} data-way="back">
+        {isNarrow ? 'Back' : undefined}
+      </WayButton>
+      <WayButton action={timeActions.backToOwn} data-way="back">
+        {isNarrow ? 'My run' : undefined}
+      </WayButton>
       {isDemo && isPresenting ? <WayButton action={timeActions.allDemos} /> : <LiveButton />}
     </>
   )

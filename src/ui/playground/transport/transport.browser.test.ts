@@ -5,6 +5,7 @@ import { page, userEvent } from 'vitest/browser'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { s1, s2 } from '../../../core/server/testing/servers'
+import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import '../../parts/base.css'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
@@ -88,4 +89,24 @@ describe.each([
     }
     expect(heights.size).toBe(1)
   })
+})
+
+it.each([
+  { width: 390, height: 664, most: 120 },
+  { width: 360, height: 640, most: 120 },
+  { width: 844, height: 390, most: 72 },
+])('has its buttons in one row at $width×$height', async ({ width, height, most }) => {
+  await open(width, height)
+  await stores.cluster.byLesson(() =>
+    stores.cluster.load(newWorld({ ...plainHeader, run: 'other' })),
+  )
+  stores.viewStore.setState({ grain: 'message', selection: { type: 'link', a: s1, b: s2 } })
+  await expect.element(page.getByRole('button', { name: 'only S1 and S2' })).toBeVisible()
+  await expect.element(page.getByRole('button', { name: 'Back to my run' })).toBeVisible()
+  const boxes = ['Previous step', 'Message', 'Back to my run'].map((name) =>
+    button(name).getBoundingClientRect(),
+  )
+  expect(new Set(boxes.map(({ y, height: high }) => Math.round(y + high / 2))).size).toBe(1)
+  expect(page.getByRole('contentinfo').element().clientHeight).toBeLessThanOrEqual(most)
+  expect(document.documentElement.scrollWidth).toBe(width)
 })

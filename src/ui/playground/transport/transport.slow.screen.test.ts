@@ -52,15 +52,20 @@ describe('the time bar', () => {
 
   const eventOf = (i: number) => story().at(i)?.event
 
-  it('has six controls while the past is shown', async () => {
+  it('has eight controls while the past is shown', async () => {
     await stores.cluster.goTo(12)
     await becomes(
-      () => attributesOf('button, input, [role=slider]', 'aria-label'),
+      () =>
+        all('button, input, [role=slider]').map(
+          (each) => each.getAttribute('aria-label') ?? each.textContent,
+        ),
       [
         'Previous step',
         'Replay',
         'Next step',
-        'Speed: 1/20×\nby step',
+        'Step',
+        'Message',
+        'Speed: 1/20×',
         'Live',
         'Steps of the story',
       ],
@@ -151,9 +156,9 @@ describe('the time bar', () => {
 
   it('changes the speed, and asks to play', async () => {
     const before = stores.requests.length
-    await stores.press('Speed: 1/20×\nby step')
+    await stores.press('Speed: 1/20×')
     await stores.press('1/50×')
-    await becomes(() => controls('Speed: 1/50×\nby step').length, 1)
+    await becomes(() => controls('Speed: 1/50×').length, 1)
     await stores.press('Play')
     expect(stores.requests.slice(before)).toEqual([
       { type: 'setSpeed', speed: 0.02 },
@@ -161,19 +166,19 @@ describe('the time bar', () => {
     ])
   })
 
-  it('moves in the grain that is chosen, by buttons and keys', async () => {
+  it('moves in detail where a link asks for that, until Step is pressed', async () => {
     const story = storyOf(shownBranch(stores.cluster.state()).timeline)
     const [first, second] = inDetail(story)
     await stores.cluster.goTo(0)
-    await stores.press('Speed: 1/20×\nby step')
-    await stores.press('Move in detail')
+    stores.viewStore.setState({ grain: 'substep' })
     await stores.press('Next step')
     await seesTexts('[data-testid=sentence]', [first?.sentence ?? ''])
     await stores.user.keyboard('{ArrowRight}')
     await becomes(moment, second?.event)
     expect(second?.event).toBeLessThan(story[0]?.event ?? 0)
-    await stores.press('Speed: 1/20×\nin detail')
-    await stores.press('Move by step')
+    expect(controls('Speed: 1/20×\nin detail')).toHaveLength(1)
+    expect(all('[aria-pressed=true]')).toEqual([])
+    await stores.press('Step')
     await stores.press('Next step')
     await becomes(moment, story[0]?.event)
   })
