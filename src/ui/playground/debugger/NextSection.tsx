@@ -1,12 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 
 import { isInPast } from '../../../playground/debug/debugger'
-import { count } from '../../../core/explain/words'
-import { fromMs } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
-import { nextEvents, type NextEvent } from '../../../core/world/next-events'
+import type { NextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
-import type { Selection } from '../../../playground/store/selection-store'
+import { conversationOf, type Selection } from '../../../playground/store/selection-store'
 import { ActionButton } from '../../actions/ActionButton'
 import { offerOf } from '../../actions/action'
 import { clusterActions } from '../../actions/cluster-actions'
@@ -17,12 +15,10 @@ import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import panel from '../../parts/Panel.module.css'
 import { Problem } from '../../parts/Section'
-import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { isDead, isQuiet } from '../../picture/layout/detail'
-import { MessageShape } from '../../picture/links/MessageShape'
 import styles from './NextSection.module.css'
+import { nextRows, type Fold } from './next-rows'
 import { eventWords, untilWords } from './next-words'
 import { useForeseen } from './use-foreseen'
 
@@ -37,19 +33,14 @@ export function NextSection() {
   const { perform, problem } = usePerform()
   return (
     <section aria-labelledby="next-title">
-      <h2 id="next-title">Next events</h2>
-      {world !== null && (
-        <span className={`kicker ${styles.unit}`} aria-hidden="true">
-          ms
-        </span>
-      )}
+      <h2 id="next-title">Next {isPast && <span>acting here starts a new branch</span>}</h2>
       {world === null ? (
         <>
           <p className={panel.why}>Pause the cluster to run its events one by one.</p>
           <ActionButton offer={offerOf(debuggerActions.pause, null)} perform={perform} />
         </>
       ) : (
-        <NextList world={world} isPast={isPast} perform={perform} />
+        <NextList world={world} perform={perform} />
       )}
       <Problem text={problem} />
     </section>
@@ -58,28 +49,31 @@ export function NextSection() {
 
 interface NextListProps {
   readonly world: World
-  readonly isPast: boolean
   readonly perform: Perform
 }
 
-function NextList({ world, isPast, perform }: NextListProps) {
+function NextList({ world, perform }: NextListProps) {
   const { viewStore } = useStores()
-  const all = useMemo(() => nextEvents(world), [world])
-  const [isLostShown, setLostShown] = useState(false)
-  const lost = all.filter(({ flying }) => flying !== null && isDead(flying, world))
-  const others = all.filter((choice) => !lost.includes(choice))
-  const choices = isLostShown ? [...others, ...lost] : others
-  const next = others.find(({ blocked }) => blocked === null) ?? null
+  const conversation = useFrameStore(viewStore, conversationOf)
+  const { next, rows, folds } = useMemo(() => nextRows(world, conversation), [world, conversation])
+  const [unfolded, setUnfolded] = useState<readonly Fold['id'][]>([])
+  const choices = [
+    ...rows,
+    ...folds.flatMap(({ id, events }) => (unfolded.includes(id) ? events : [])),
+  ]
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const [chosen, setChosen] = useState<string | null>(null)
   const [most, setMost] = useState(page)
   const has = (id: string | null) => choices.some((choice) => choice.id === id)
   const pointed = selection?.type === 'message' && has(selection.id) ? selection.id : null
-  const opened = pointed ?? (has(chosen) ? chosen : (next?.id ?? null))
+  const opened =
+    pointed ?? (has(chosen) ? chosen : (rows.find(({ blocked }) => blocked === null)?.id ?? null))
   const { list, act } = useKeptFocus(world, perform)
 
   const open = (choice: NextEvent) => {
     setChosen(choice.id)
+    // Another selection would end the conversation.
+    if (conversation !== null) return
     // The picture marks the event's message or server, and this list stays in front.
     const marked = selectionOf(choice)
     viewStore.setState({ selection: marked, selectionBehind: marked })
@@ -87,8 +81,7 @@ function NextList({ world, isPast, perform }: NextListProps) {
 
   return (
     <>
-      {/* Always one line, so that going back doesn't move the buttons below. */}
-      <p className={`kicker ${styles.line}`}>{outlook(world, next, isPast)}</p>
+      {next === null && <p className="kicker">{whyNothing(world)}</p>}
       <ol ref={list} className={styles.list} aria-label="Next events">
         {choices.slice(0, most).map((choice) => (
           <NextRow
@@ -107,7 +100,17 @@ function NextList({ world, isPast, perform }: NextListProps) {
           Show {Math.min(page, choices.length - most)} more
         </button>
       )}
-      {lost.length > 0 && <LostToggle lost={lost} isOpen={isLostShown} onToggle={setLostShown} />}
+      {folds.map(({ id, words }) => (
+        <button
+          key={id}
+          type="button"
+          className={styles.quiet}
+          aria-expanded={unfolded.includes(id)}
+          onClick={() => setUnfolded(toggled(unfolded, id))}
+        >
+          {words}
+        </button>
+      ))}
       <div className={styles.foot}>
         <DiskSwitch world={world} perform={perform} />
       </div>
@@ -115,34 +118,15 @@ function NextList({ world, isPast, perform }: NextListProps) {
   )
 }
 
-function outlook({ servers }: World, next: NextEvent | null, isPast: boolean): string {
-  if (next !== null)
-    return isPast ? 'Acting here starts a new branch.' : 'The first event happens next.'
+function whyNothing({ servers }: World): string {
   const isStarting = Object.values(servers).some(({ status }) => status === 'starting')
   return isStarting
     ? 'The servers are reading their disks.'
     : 'Nothing happens until you do something.'
 }
 
-interface LostToggleProps {
-  readonly lost: readonly NextEvent[]
-  readonly isOpen: boolean
-  readonly onToggle: (isOpen: boolean) => void
-}
-
-/** Shows or hides the messages to crashed servers. The user can hold one until its receiver restarts. */
-function LostToggle({ lost, isOpen, onToggle }: LostToggleProps) {
-  const servers = [...new Set(lost.map(({ peer }) => peer))].toSorted().join(', ')
-  return (
-    <button
-      type="button"
-      className={styles.quiet}
-      aria-expanded={isOpen}
-      onClick={() => onToggle(!isOpen)}
-    >
-      {count(lost.length, 'message')} to crashed {servers}
-    </button>
-  )
+function toggled<T>(all: readonly T[], one: T): readonly T[] {
+  return all.includes(one) ? all.filter((each) => each !== one) : [...all, one]
 }
 
 /** An event that has happened leaves the list and takes the focus with it. Moves the focus to the next open row. */
@@ -187,26 +171,17 @@ function NextRow({ choice, world, isNext, isOpen, onOpen, act }: NextRowProps) {
   const until = untilWords(at, world.at)
   const spoken = [words, ...(isStoppingPlace ? [] : [blocked ?? spokenUntil(until)])]
   return (
-    <li
-      className={styles.row}
-      data-open={isOpen}
-      data-blocked={blocked !== null}
-      data-rest={isStoppingPlace}
-    >
+    <li className={styles.row} data-open={isOpen} data-blocked={blocked !== null}>
       <button
         type="button"
         className="row-button"
         aria-expanded={isOpen}
         aria-label={`${spoken.join(', ')}${isNext ? ', the next step' : ''}`}
+        title={spoken.join(', ')}
         onClick={onOpen}
       >
-        <NextGlyph choice={choice} world={world} />
-        <span className={styles.words}>
-          {words}
-          {blocked !== null && !isStoppingPlace && !isOpen && <small>{blocked}</small>}
-        </span>
-        {isNext && <span className={styles.step}>step</span>}
-        {!isStoppingPlace && <span className={styles.until}>{until}</span>}
+        {words}
+        {blocked !== null && !isStoppingPlace && !isOpen && <small>{blocked}</small>}
       </button>
       {isOpen && <NextActions choice={choice} world={world} act={act} />}
     </li>
@@ -241,51 +216,6 @@ function DiskSwitch({ world, perform }: { readonly world: World; readonly perfor
         )
       })}
     </div>
-  )
-}
-
-/** Waits of this length or more are drawn as a full circle. */
-const wholeCircle = fromMs(300)
-
-/** A symbol for the event: the message's shape, the timer's arc, a disk, a client, or a server. */
-function NextGlyph({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
-  const { kind, peer, flying, at } = choice
-  const isStarting = isServer(peer) && world.servers[peer]?.status === 'starting'
-  if (kind === 'server') return <RoleGlyph role={isStarting ? 'follower' : 'down'} />
-  if (flying !== null) {
-    return (
-      <span className={styles.message} aria-hidden="true">
-        <MessageShape message={flying.message} form={isQuiet(flying, world) ? 'quiet' : 'listed'} />
-      </span>
-    )
-  }
-  return (
-    <svg className={styles.glyph} viewBox="-17 -12 34 24" aria-hidden="true">
-      {kind === 'timer' && <Arc part={(at - world.at) / wholeCircle} />}
-      {kind === 'write' && (
-        <path className={styles.disk} d="M-8-6c0-4 16-4 16 0v12c0 4-16 4-16 0zm0 0c0 4 16 4 16 0" />
-      )}
-      {kind === 'client' && (
-        <rect className={styles.disk} x="-8" y="-8" width="16" height="16" rx="3" />
-      )}
-    </svg>
-  )
-}
-
-/** The remaining time, clockwise from the top. */
-function Arc({ part }: { readonly part: number }) {
-  const left = Math.min(1, Math.max(0.02, part))
-  return (
-    <>
-      <circle className={styles.track} r="8" />
-      <circle
-        className={styles.arc}
-        r="8"
-        pathLength="1"
-        strokeDasharray={`${left.toFixed(3)} 1`}
-        transform="rotate(-90)"
-      />
-    </>
   )
 }
 

@@ -24,7 +24,7 @@ export function ShownMoment({ perform }: { readonly perform: Perform }) {
       {offers.map((offer) => (
         <ActionButton
           key={offer.label}
-          className={`btn ${controls.small}`}
+          className={controls.small}
           offer={offer}
           perform={perform}
         />

@@ -5,7 +5,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { NextSection } from './NextSection'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { all, rowsOf, seesTexts, textsOf } from '../../app/testing/read-page'
+import { all, seesTexts, textsOf } from '../../app/testing/read-page'
 
 const s1 = serverId('S1')
 let stores: OpenedApp
@@ -126,6 +126,22 @@ describe('what can happen next', () => {
     expect(opened()).toEqual([expect.stringMatching(/^S1 times out.*the next step$/)])
   })
 
+  it('folds heartbeats away, and begins with the conversation that is followed', async () => {
+    await campaign()
+    for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })
+    await stores.cluster.request({ type: 'timeout', server: s1, timer: 'heartbeat' })
+    const heartbeats = () => names().filter((name) => name.startsWith('heartbeat'))
+    await stores.press(/^\d heartbeats? (or|and) repl/u)
+    await waitFor(() => expect(heartbeats().length).toBeGreaterThan(1))
+    await stores.press(/^\d heartbeats? (or|and) repl/u)
+    await waitFor(() => expect(heartbeats().length).toBeLessThan(2))
+    for (const server of [serverId('S2'), serverId('S3')]) {
+      stores.viewStore.setState({ grain: 'message', selection: { type: 'server', server } })
+      await waitFor(() => expect(opened()).toEqual([expect.stringContaining(server)]))
+      expect(opened()).toEqual([names()[0]])
+    }
+  })
+
   it('is of the moment that is shown, and what is done there goes on from there', async () => {
     const { cluster, debugStore } = stores
     await campaign()
@@ -155,10 +171,10 @@ describe('what a row asks of the cluster', () => {
     await stores.cluster.request({ type: 'crash', server: s1, fault: null })
     await stores.press(/^S1 has crashed/u)
     await seesTexts('ol > li', [
-      'vote? RequestVote, S1 to S2, term 1 step +13',
-      'vote? RequestVote, S1 to S3, term 1 +13',
-      'S2 times out +204',
-      'S3 times out +297',
+      'RequestVote, S1 to S2, term 1',
+      'RequestVote, S1 to S3, term 1',
+      'S2 times out',
+      'S3 times out',
       'S1 has crashed: no timer, no inbox Restart S1 has crashed: no timer, no inbox.',
     ])
     expect(stores.viewStore.getState().selection).toEqual({ type: 'server', server: 'S1' })
@@ -172,11 +188,7 @@ describe('what a row asks of the cluster', () => {
   })
 
   it('says what a step does now, and that acting in the past forks', async () => {
-    await seesTexts('section > p, [aria-pressed=true]', [
-      'The first event happens next.',
-      'automatic',
-    ])
-    expect(rowsOf('[pathLength]', 'stroke-dasharray')).toEqual(['0.680 1', '0.706 1', '0.989 1'])
+    await seesTexts('h2, section > p, [aria-pressed=true]', ['Next', 'automatic'])
     expect(names()).toEqual([
       'S2 times out, in 204 milliseconds, the next step',
       'S1 times out, in 212 milliseconds',
@@ -185,15 +197,13 @@ describe('what a row asks of the cluster', () => {
     expect(textsOf('ol ~ button')).toEqual([])
     await campaign()
     await stores.cluster.goTo(6)
-    await seesTexts('section > p', ['Acting here starts a new branch.'])
+    await seesTexts('h2', ['Next acting here starts a new branch'])
   })
 
   it('offers only to pause while time runs', async () => {
     stores.close()
     const app = await openApp('#/debug', { world: sampleWorld(), only: createElement(NextSection) })
-    await seesTexts('section', [
-      'Next events Pause the cluster to run its events one by one. Pause',
-    ])
+    await seesTexts('section', ['Next Pause the cluster to run its events one by one. Pause'])
     await app.press('Pause')
     expect(app.requests).toEqual([{ type: 'pause' }])
   })

@@ -90,14 +90,14 @@ function RuleRow({ line }: { readonly line: RuleLine }) {
   const { text, section, state, evaluated, decides } = line
   return (
     <li data-state={state} data-decides={decides}>
-      <p title={text}>
+      <p>
         {decides && <span className="vh">Deciding rule: </span>}
         {text} {section !== null && <small className="fine-print">({section})</small>}
       </p>
       <p className={styles.evaluated}>
         {signs[state]}
         <span className="vh">{words[state]}. </span>
-        {evaluated ?? words[state]}
+        <span className={styles.value}>{evaluated ?? words[state]}</span>
       </p>
     </li>
   )
