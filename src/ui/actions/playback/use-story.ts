@@ -1,4 +1,6 @@
+import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { DebugState } from '../../../playground/debug/debugger'
+import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep, Subject } from '../../../playground/story/story-step'
 import { through } from '../../../playground/story/timeline/event-list'
@@ -37,6 +39,26 @@ export function useSubject(): { subject: Subject | undefined; isAtMoment: boolea
     const isByStory = grain === 'step' || grain === 'substep'
     return { subject: step?.subject, isAtMoment: isByStory && step?.event === event }
   })
+}
+
+/** The event that is shown while the user moves by message. Null for any other size of step, and while time runs. */
+export function useMessageStep(): RecordedStep | null {
+  const { clusterStore, debugStore, viewStore } = useStores()
+  const isByMessage = useFrameStore(viewStore, ({ grain }) => grain === 'message')
+  const past = useFrameStore(debugStore, ({ moment }) =>
+    isByMessage && moment !== null ? (mainOf(moment.recent) ?? null) : null,
+  )
+  const latest = useFrameStore(clusterStore, ({ world, lately }) =>
+    isByMessage && world?.perMille === 0 ? (mainOf(lately) ?? null) : null,
+  )
+  return past ?? latest
+}
+
+/** The first event whose changes are marked: that of the story's step, or the one message that is shown. */
+export function useChangesFrom(): number {
+  const { steps, current } = useStoryInGrain()
+  const step = steps[current]
+  return useMessageStep()?.event ?? step?.changesFrom ?? step?.from ?? 0
 }
 
 export function useIsDetailed(): boolean {

@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 
 import type { Side } from '../../../core/world/partition'
-import type { World } from '../../../core/world/world'
+import type { InFlight, World } from '../../../core/world/world'
 import type { Subject } from '../../../playground/story/story-step'
 import type { Divide } from './divide'
 import type { FrameLoop } from './frame-loop'
@@ -33,6 +33,8 @@ export interface Step {
   readonly subject?: Subject | undefined
   /** Whether the picture shows the step's own moment or the way there, and not a later one. */
   readonly isAtMoment?: boolean
+  /** The messages that have just arrived, while the user moves by message. */
+  readonly delivered?: readonly InFlight[] | undefined
   /** Whether it is a frame of a talk, which shows no message that its sentence is not about. */
   readonly isFrame?: boolean
 }

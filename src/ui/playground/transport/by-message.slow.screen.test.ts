@@ -4,7 +4,7 @@ import { serverId } from '../../../core/raft/index'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import { select } from '../../../playground/store/selection-store'
 import { controls, openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { all, becomes, seesTexts } from '../../app/testing/read-page'
+import { all, attributesOf, becomes, seesTexts } from '../../app/testing/read-page'
 
 const s7 = serverId('S7')
 
@@ -68,6 +68,16 @@ describe('moving by message', () => {
     expect(await pressTimes('ArrowRight', 3)).toEqual(said.slice(1, 4))
     expect(app.cluster.state().branches).toHaveLength(2)
     await seesTexts('[role=tab][aria-selected=true]', ['Step'])
+  })
+
+  it('draws the message that has arrived, and marks only what it compares and changes', async () => {
+    await open(figure7)
+    select(app.viewStore, { type: 'server', server: s7 })
+    expect(await press('ArrowRight')).toMatch(/^S7 refuses S1’s entries: index 10/u)
+    await becomes(() => attributesOf('td[aria-selected=true]', 'data-entry'), ['S1:10', 'S7:10'])
+    await becomes(() => all('[data-arrow]').length, 1)
+    // The election has changed every term, but that was before this message.
+    await becomes(() => all('[data-field] > [data-changed=true]').length, 0)
   })
 
   it('stops at a command, its messages and a crash, and at no heartbeat', async () => {

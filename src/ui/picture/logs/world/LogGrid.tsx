@@ -1,13 +1,14 @@
 import type { World } from '../../../../core/world/world'
-import { useSubject } from '../../../actions/playback/use-story'
+import { useMessageStep, useSubject } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { LogFoot } from '../LogFoot'
+import { comparedEntries } from './compared-entries'
 import { Logs, type LogsProps } from './Logs'
 import { selectionWords } from './entry-words'
 import { useWorldBefore } from './use-world-before'
 
-interface LogGridProps extends Omit<LogsProps, 'before' | 'followed' | 'foot'> {
+interface LogGridProps extends Omit<LogsProps, 'before' | 'followed' | 'compared' | 'foot'> {
   /** Marks the changes since this world instead. */
   readonly since?: World | null | undefined
 }
@@ -21,6 +22,8 @@ export function LogGrid({ since, ...props }: LogGridProps) {
       <LogFoot grid={grid} words={world && selectionWords(world, selection)} />
     )
   const { subject } = useSubject()
-  const followed = subject?.type === 'entry' ? subject.index : undefined
-  return <Logs {...props} before={since ?? beforeStep} followed={followed} foot={foot} />
+  const { taken = [], world } = useMessageStep()?.applied ?? {}
+  const compared = taken.flatMap(({ message }) => (world ? comparedEntries(message, world) : []))
+  const followed = compared[0]?.index ?? (subject?.type === 'entry' ? subject.index : undefined)
+  return <Logs {...props} before={since ?? beforeStep} {...{ followed, compared, foot }} />
 }

@@ -28,6 +28,8 @@ export interface LogsProps {
   readonly before: World | null | undefined
   /** The index of the entry that the step is about. */
   readonly followed?: number | undefined
+  /** The entries that the shown message compares. They are outlined. */
+  readonly compared?: readonly Selection[]
   /** All that the rows tell besides their logs. */
   readonly told?: RowParts | undefined
   /** The line below the logs. */
@@ -46,7 +48,7 @@ export interface RowParts {
 
 /** The logs of the cluster. The arrow keys move the selected entry. */
 export function Logs(props: LogsProps) {
-  const { size, only, showsTerms = false, before, followed, foot } = props
+  const { size, only, showsTerms = false, before, followed, compared = [], foot } = props
   const { words, linesAround, ...around } = props.told ?? {}
   const isSlide = size !== undefined
   const { world, isBusy } = useLogsWorld()
@@ -76,7 +78,7 @@ export function Logs(props: LogsProps) {
       {...around}
       foot={(grid) => foot?.(grid, world)}
       selection={selection}
-      marked={marked}
+      marked={[...marked, ...compared]}
       onPick={(picked) => select(viewStore, picked)}
       onKey={useGridKeys(view)}
       data-busy={isBusy}

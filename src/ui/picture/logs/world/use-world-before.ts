@@ -1,6 +1,6 @@
 import type { World } from '../../../../core/world/world'
 import { shownBranch, shownVersion } from '../../../../playground/store/debug-store'
-import { useStoryInGrain } from '../../../actions/playback/use-story'
+import { useChangesFrom } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useAsync } from '../../../parts/use-async'
 import { useFrameStore } from '../../../parts/use-frame-store'
@@ -11,14 +11,12 @@ import { useFrameStore } from '../../../parts/use-frame-store'
  */
 export function useWorldBefore(): World | null | undefined {
   const { cluster, debugStore } = useStores()
-  const { steps, current } = useStoryInGrain()
   const { branch, version, run } = useFrameStore(debugStore, (state) => ({
     branch: state.shown,
     version: shownVersion(state),
     run: shownBranch(state).header.run,
   }))
-  const step = steps[current]
-  const event = (step?.changesFrom ?? step?.from ?? 0) - 1
+  const event = useChangesFrom() - 1
   // A past moment brings the events before it, so the picture is mostly drawn with its marks at once.
   const near = useFrameStore(debugStore, ({ moment }) => {
     const recent = moment?.recent ?? []

@@ -18,12 +18,13 @@ interface ServerDiscProps {
 export function ServerDisc({ id, model, isSelected }: ServerDiscProps) {
   const { name, role, status, arc = null, isChanged = false } = model
   const { disc, font } = useStage().layout
-  const term = usePicture().parts.has('terms') ? model.term : null
+  const { kind, parts } = usePicture()
+  const term = parts.has('terms') ? model.term : null
   const hasTimer = status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(role ?? '')
   const ring = disc / 2 + 0.42 * font
   const outer = disc / 2 + Math.min(haloRoom, 0.68 * font)
   return (
-    <Disc name={name} disc={disc} view={model} term={term}>
+    <Disc name={name} disc={disc} view={model} term={term} isTermNeeded={kind !== 'run'}>
       {isSelected && <circle className={styles.halo} r={outer} />}
       {isChanged && <circle className={styles.changed} r={outer} />}
       {arc !== null && (hasTimer || arc === 'lease') && (
@@ -41,6 +42,8 @@ interface DiscProps {
   readonly view: Pick<DiscModel, 'role' | 'status'>
   /** Null where terms are not shown. Then every disc has the colour of term 1. */
   readonly term: number | null
+  /** Whether a disc that is too small for its term has it on its lower rim. A question may need it, and a slide has no column of terms. */
+  readonly isTermNeeded?: boolean
   /** Drawn behind the disc. */
   readonly children?: ReactNode
 }
@@ -50,7 +53,7 @@ interface DiscProps {
  * A candidate is dashed (dotted before the election), a learner is a square, a server that is not a
  * member or whose role is unknown is hollow, and one that is down is grey with a red cross. It needs no cluster.
  */
-export function Disc({ name, disc, view, term, children }: DiscProps) {
+export function Disc({ name, disc, view, term, isTermNeeded = false, children }: DiscProps) {
   const tintOf = useTintOf()
   const { role, status } = view
   const radius = disc / 2
@@ -85,7 +88,7 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
       <text className={styles.name} y={nameY} fontSize={nameSize}>
         {name}
       </text>
-      {note !== '' && (
+      {(hasTerm || (note !== '' && isTermNeeded)) && (
         <text
           className={isBelow ? styles.termBelow : styles.term}
           y={isBelow ? radius + 0.7 * termSize : nameY + termSize * 1.15}
@@ -99,7 +102,7 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
   )
 }
 
-/** The smallest disc that has room for a second line. A smaller one has its term on its lower rim, because a question may need it. */
+/** The smallest disc that has room for a second line. */
 const leastDisc = 40
 
 /** The line below the name. */

@@ -1,7 +1,7 @@
 import { useContext, useMemo, type ReactNode } from 'react'
 
 import { partitionOf } from '../../../../core/world/partition'
-import { useStoryInGrain, useSubject } from '../../../actions/playback/use-story'
+import { useChangesFrom, useMessageStep, useSubject } from '../../../actions/playback/use-story'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { divideOf } from '../../layout/divide'
@@ -15,11 +15,14 @@ export function StepMarks({ children }: { readonly children: ReactNode }) {
 }
 
 export function useStoryStep(): Step {
-  const { steps, current } = useStoryInGrain()
-  const from = steps[current]?.changesFrom ?? steps[current]?.from ?? 0
+  const from = useChangesFrom()
+  const delivered = useMessageStep()?.applied.taken
   const before = useWorldBefore() ?? null
   const { subject, isAtMoment } = useSubject()
-  return useMemo(() => ({ from, before, subject, isAtMoment }), [from, before, subject, isAtMoment])
+  return useMemo(
+    () => ({ from, before, subject, isAtMoment, delivered }),
+    [from, before, subject, isAtMoment, delivered],
+  )
 }
 
 /** A faint line where a partition was before the current step. */

@@ -70,6 +70,7 @@ export function createTraffic(
     const { world, lost } = state
     if (world === null) return {}
     const arrived = perMille === 0 ? decidingIn(state) : []
+    const delivered = step.delivered ?? []
     return {
       flights() {
         const flights = drawnFlights(world, perMille).filter((each) => !isForLaterStep(each, spec))
@@ -84,7 +85,7 @@ export function createTraffic(
             isLateReply(flight, world)
           // While time runs, a step's moment passes, and a message must not change its shape for it.
           const isBeside = perMille === 0 && isBesideStep(flight, step, world, arrived.length > 0)
-          const isDot = (word === '' && isPlain) || isBeside
+          const isDot = (word === '' && isPlain) || isBeside || delivered.length > 0
           const isNamed = hasNames && perMille === 0
           return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
         })
@@ -103,6 +104,9 @@ export function createTraffic(
       },
       ended: () => [
         ...arrived,
+        ...delivered.map((flight) =>
+          drawingOf(flight, { isDot: false, isNamed: false, loss: null }),
+        ),
         ...struckIn(state, perMille, step, spec).map((flight) =>
           lostDrawingOf(flight, world, false),
         ),
