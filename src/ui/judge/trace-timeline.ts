@@ -58,6 +58,5 @@ export function traceTimeline({ servers, steps }: TraceRun): Timeline {
     plot: noPlot,
     samples: emptyList(),
     sampledEvery: 1,
-    thinned: { commits: 0, commands: 0, marks: 0 },
   }
 }

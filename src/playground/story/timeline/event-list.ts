@@ -46,11 +46,10 @@ export function addBounded<T>(
   item: T,
   most: number,
   lose: 'olderHalf' | 'everyOther',
-): { readonly list: List<T>; readonly lost: number } {
+): List<T> {
   const all = append(list, [item])
-  if (all.size <= most) return { list: all, lost: 0 }
+  if (all.size <= most) return all
   const half = all.size >>> 1
   const older = lose === 'olderHalf' ? [] : slice(all, 0, half).filter((_, i) => i % 2 === 0)
-  const kept = append(append(emptyList<T>(), older), slice(all, half, all.size))
-  return { list: kept, lost: all.size - kept.size }
+  return append(append(emptyList<T>(), older), slice(all, half, all.size))
 }

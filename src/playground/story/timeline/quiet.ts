@@ -12,7 +12,7 @@ const maxQuiets = 20_000
 export function endQuiet(timeline: Timeline, event: number): List<Quiet> {
   const from = lastMarkedEvent(timeline)
   if (event - from <= minQuietEvents) return timeline.quiets
-  return addBounded(timeline.quiets, { from, event }, maxQuiets, 'olderHalf').list
+  return addBounded(timeline.quiets, { from, event }, maxQuiets, 'olderHalf')
 }
 
 /** The last event with a mark; the first event if there is none. */

@@ -7,7 +7,7 @@ import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
 /**
  * A summary of a run as a value: the states of each server over time, when links were cut, notable
  * events, and their world times. It is extended at every event, so routine events cost almost
- * nothing. Its size is bounded however long the run is: `thinned` counts what was dropped.
+ * nothing. Its size is bounded however long the run is.
  */
 export interface Timeline {
   /** The event after which it begins, and the event with which it ends. */
@@ -39,7 +39,6 @@ export interface Timeline {
   /** The world time at regular intervals of events. */
   readonly samples: List<EventTime>
   readonly sampledEvery: number
-  readonly thinned: Thinned
 }
 
 /** An event and its world time in microseconds. */
@@ -51,14 +50,6 @@ export interface EventTime {
 interface CutStretch {
   readonly event: number
   readonly links: readonly string[]
-}
-
-/** The number of items that were dropped from the timeline. */
-export interface Thinned {
-  readonly commits: number
-  readonly commands: number
-  /** Changes of role and term, faults. */
-  readonly marks: number
 }
 
 /** A stretch of a run between two marks in which there were only heartbeats. */

@@ -204,7 +204,6 @@ describe('a run of any length', () => {
       applied: { ...quietly(at(event)), decisions: [committed] },
     }))
     expect(timeline.commits.size).toBeLessThanOrEqual(maxTicks)
-    expect(timeline.thinned.commits + timeline.commits.size).toBe(commits)
     expect(timeline.samples.size).toBeLessThan(10_000)
     expect(eventAt(timeline, 7_500_050)).toBeGreaterThan(74_900)
     expect(Math.abs(atOf(timeline, 75_001) - 7_500_100)).toBeLessThan(5)
@@ -235,7 +234,7 @@ describe('a run of any length', () => {
     ])
   })
 
-  it('forgets its oldest faults, and says how many', () => {
+  it('forgets its oldest faults', () => {
     const count = maxMarks + 10
     const timeline = repeated(count, (event) => {
       const links = { ...world.links, version: event, cuts: event % 2 === 1 ? ['S1>S2'] : [] }
@@ -243,7 +242,6 @@ describe('a run of any length', () => {
       return { record, applied: quietly({ ...at(event), links }) }
     })
     expect(timeline.marks.size).toBeLessThanOrEqual(maxMarks)
-    expect(timeline.thinned.marks).toBe(2 * (count - timeline.marks.size))
     expect(marksBetween(timeline, count, count)).toEqual([{ type: 'heal', event: count }])
   })
 })

@@ -42,7 +42,6 @@ const timeline: Timeline = {
   plot: noPlot,
   samples: listOf({ event: 0, at: 0 }),
   sampledEvery: 128,
-  thinned: { commits: 0, commands: 0, marks: 0 },
 }
 const all = { from: 0, to: 80, folds: [] }
 
