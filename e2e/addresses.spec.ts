@@ -43,7 +43,7 @@ test('“Try it yourself” hands over the lesson’s servers, and Back leads to
   await raft.visit('./?speed=1#/learn/first-leader/end')
   await view.button('Try it yourself').click()
   await expect(view.sentence).toHaveText(/^Your turn/)
-  await view.act('Crash', /^Crash S1/)
+  await view.act('Crash', 'Crash S1')
   await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
   await expect(view.servers).toHaveCount(3)
   await raft.page.goBack()

@@ -38,7 +38,7 @@ test('“Try it” hands over the servers of a step, and leads back to it', asyn
     await view.button('Try it').click()
     await write(view)
     await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
-    await view.act('Crash', /^Crash S2/)
+    await view.act('Crash', 'Crash S2')
     await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
     await view.button('Back to the lesson').click()
     await learn.expectStep(story.say(step))

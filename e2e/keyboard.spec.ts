@@ -30,16 +30,16 @@ test('keys alone are enough for the sandbox', async ({ raft, view }) => {
     await expect(view.playback).toHaveText('Live')
   })
 
-  await test.step('keys alone: a partition by choosing sides', async () => {
+  await test.step('keys alone: a partition of the leader and a chosen server', async () => {
     const leader = await raft.pauseWithLeader()
     await view.tabTo(view.tool('Partition'))
-    await view.press('Enter', 'ArrowDown', 'Enter')
-    for (const id of ['S1', 'S2', 'S3', 'S4', 'S5']) {
-      await view.tabTo(view.radio(`${id} keeps all links`))
-      await view.press(id === leader.id ? 'ArrowDown' : 'ArrowUp')
-    }
-    await view.tabTo(view.button('Apply partition'))
+    await view.press(leader.id.slice(1), 'Enter', 'ArrowDown')
+    await expect(view.item(`Isolate ${leader.id}`)).toBeFocused()
     await view.press('Enter')
+    await expect(view.headline).toContainText('partitioned')
+    const other = leader.id === 'S1' ? 'S3' : 'S1'
+    await view.press(other.slice(1), 'm')
+    await expect(view.headline).toContainText(`${[leader.id, other].toSorted().join(' ')} |`)
     await expect(view.tool('Partition')).toBeFocused()
     await view.press('.')
     await raft.untilLeader({ after: leader.term })

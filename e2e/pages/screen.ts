@@ -152,14 +152,25 @@ export class Screen {
     menu: 'Crash' | 'Partition' | 'Drop' | 'More',
     item: string | RegExp,
   ): Promise<void> {
+    await this.selectServerOf(item)
     await this.tool(menu).click()
     await this.item(item).click()
   }
 
   /** Chooses an item of a menu in the bar of What if… and Try it. */
   async act(menu: 'Write' | 'Crash' | 'Cut' | 'More', item: string | RegExp): Promise<void> {
+    await this.selectServerOf(item)
     await this.actions.getByRole('button', { name: menu, exact: true }).click()
     await this.item(item).click()
+  }
+
+  /** A menu has "Crash S2" only while S2 is selected. */
+  private async selectServerOf(item: string | RegExp): Promise<void> {
+    const id = /^(?:Crash|Restart|Isolate|Reconnect) (S\d)$/u.exec(String(item))?.[1]
+    if (id === undefined) return
+    // A still has the same servers.
+    const server = this.page.locator('#root').locator(this.server(id))
+    if ((await server.getAttribute('aria-pressed')) !== 'true') await server.click()
   }
 
   /** Begins a “what if” of the demo that is shown, and waits for its history entry, which may come after its picture. */

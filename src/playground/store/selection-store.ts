@@ -18,7 +18,6 @@ export type DialogName =
   | 'rules'
   | 'settings'
   | 'share'
-  | 'sides'
   | 'voters'
 export type SettingsTab = 'options' | 'rules' | 'network' | 'load' | 'storage'
 export type Theme = 'auto' | 'light' | 'dark'

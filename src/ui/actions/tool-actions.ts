@@ -39,7 +39,6 @@ export const toolActions = {
     whyNot: ({ loadRate }) => (loadRate === 0 ? 'There is no load.' : null),
     run: ({ cluster }) => loadOf(cluster).setRate(0),
   },
-  sides: opens('Choose sides…', 'sides', 'Partition: choose sides…'),
   load: opensSettings('Load…', 'load', 'Load: send many puts…'),
   network: opensSettings('Delay, loss and copies…', 'network', 'Network: delay, loss and copies…'),
   disks: opens('Disk faults…', 'disks', 'Disk faults: torn write, lost entries, slow or full…'),

@@ -83,6 +83,7 @@ describe('the link Sandbox', () => {
   it('leads from a “what if” to the user’s cluster, and its address leads back', async () => {
     const app = await openSlides('#/demo/split-vote')
     await app.press('What if…')
+    await app.user.keyboard('3')
     await app.press('Crash')
     await app.press('Crash S3')
     await says(/^S3 crashes/u)

@@ -24,7 +24,6 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogState>>> = {
   voters: lazy(async () => (await import('./VotersDialog')).VotersDialog),
   disks: lazy(async () => (await tools()).DisksDialog),
   members: lazy(async () => (await tools()).MembersDialog),
-  sides: lazy(async () => (await tools()).SidesDialog),
 }
 
 /**

@@ -30,7 +30,6 @@ describe('what can be done, by name', () => {
     {
       text: 'partition',
       expected: [
-        'Partition: choose sides…',
         'Partition: cut off the leader with a minority',
         'Partition: leader alone',
         'Demo: A partition',
@@ -186,7 +185,7 @@ describe('every ability and page is found', () => {
   })
 
   it.each([
-    ['partition', 'Partition: choose sides…'],
+    ['partition', 'Partition: cut off the leader with a minority'],
     ['split', 'Partition: cut off the leader with a minority'],
     ['cut off s2', 'Isolate S2'],
     ['kill s2', 'Crash S2'],

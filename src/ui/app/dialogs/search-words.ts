@@ -45,7 +45,6 @@ export const searchWords = {
   },
   tool: {
     chaos: 'random faults fuzz nemesis jepsen',
-    sides: 'split brain',
     load: 'settings traffic throughput benchmark',
     network: 'settings latency duplicate doubled slow dropped',
     disks: 'corrupt tear fsync',

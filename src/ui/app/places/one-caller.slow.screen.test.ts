@@ -8,6 +8,7 @@ import type { RaftApi } from '../../../playground/api/window-raft'
 import { drawn } from '../testing/clock'
 import { sees, type OpenedApp } from '../testing/open-app'
 import { one } from '../testing/read-page'
+import { selectServerOf } from '../testing/select-server'
 import { openSlides } from '../testing/slides'
 
 const header = { ...plainHeader, servers: sampleHeader.servers, options: paperOptions }
@@ -15,6 +16,7 @@ const header = { ...plainHeader, servers: sampleHeader.servers, options: paperOp
 type Thing = readonly [(app: OpenedApp) => Promise<unknown>, (raft: RaftApi) => Promise<unknown>]
 
 const inMenu = (menu: RegExp, item: string) => async (app: OpenedApp) => {
+  await selectServerOf(app, item)
   await app.press(menu, await one('[aria-label=Tools], [aria-label=Actions]'))
   await app.press(new RegExp(`^${item}`, 'u'), await one('[role=menu]'))
 }

@@ -21,11 +21,9 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../../picture/logs/log-view'
 import { ClusterButton } from './ClusterButton'
 import { DiskFaults } from './DiskFaults'
-import { SideChooser } from './SideChooser'
 
 // The short forms that the menus of the tools lead to.
 
-export const SidesDialog = dialogOf('Choose sides', SideChooser, { isNarrow: true })
 export const MembersDialog = dialogOf('Members', MembersSection, { isNarrow: true })
 export const DisksDialog = dialogOf('Disk faults', DiskForm, { isNarrow: true })
 

@@ -37,6 +37,7 @@ function Items({ name, perform }: { readonly name: MenuName; readonly perform: P
     isPaused: useFrameStore(clusterStore, isTimePaused),
     ...useToolSubject(),
     isPresenting: useFrameStore(viewStore, ({ route }) => route.isPresenting),
+    selection: useFrameStore(viewStore, ({ selection }) => selection),
   }
   if (world === null) return null
   return toolMenus[name]({ ...subject, world }).map((group, place) => (

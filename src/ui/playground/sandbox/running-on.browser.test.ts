@@ -35,6 +35,7 @@ async function openRunning(servers = 2) {
 
 async function crashS3(): Promise<void> {
   await button('What if…').click()
+  await page.getByRole('button', { name: /^S3, \w+, term/u }).click()
   await button('Crash').click()
   await page.getByRole('menuitem', { name: 'Crash S3' }).click()
   await expect.element(sentence).toMatchTextContent(/^S3 crashes/u)

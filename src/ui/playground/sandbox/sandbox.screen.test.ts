@@ -6,17 +6,17 @@ import { defaultLinkRule } from '../../../core/server/links'
 import { partitionOf } from '../../../core/world/partition'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
+import { select } from '../../../playground/store/selection-store'
 import { controls, openApp, screen, sees } from '../../app/testing/open-app'
 import { attributesOf, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
-import { DisksDialog, MembersDialog, SidesDialog } from './ToolDialogs'
+import { DisksDialog, MembersDialog } from './ToolDialogs'
 import { Tools } from './Tools'
 
 const ledByS3 = 'cluster S1 S2 S3 S4 S5\ntimeout S3\nsettle\nput c1.a x=1 @S3\nsettle'
 
-type Form = 'sides' | 'members' | 'disks'
+type Form = 'members' | 'disks'
 
 const forms = {
-  sides: SidesDialog,
   members: MembersDialog,
   disks: DisksDialog,
 }
@@ -41,7 +41,9 @@ async function openTools(form: Form | null, start: string | World = ledByS3) {
   const crashed = () =>
     Object.values(world().servers).flatMap(({ id, status }) => (status === 'down' ? [id] : []))
   const sides = () => partitionOf(world()).map((side) => side.join(' '))
-  return { ...app, dialogs, choose, world, crashed, sides }
+  const selectServer = (id: string) =>
+    select(app.viewStore, { type: 'server', server: serverId(id) })
+  return { ...app, dialogs, choose, selectServer, world, crashed, sides }
 }
 
 /** Why the button is disabled, or null if it can be pressed. */
@@ -53,11 +55,12 @@ function whyNot(name: string): string | null {
 
 describe('a menu of the tools', () => {
   it('is used by keys, and gives the focus back to its button', async () => {
-    const { user, crashed } = await openTools(null)
+    const { user, crashed, selectServer } = await openTools(null)
+    selectServer('S2')
     const [button] = controls('Crash')
     button?.focus()
     await user.keyboard('{Enter}')
-    await becomes(() => document.activeElement?.getAttribute('aria-label'), 'Crash S1')
+    await becomes(() => document.activeElement?.getAttribute('aria-label'), 'Crash leader')
     await user.keyboard('{Escape}')
     await seesTexts('[role=menu]', [])
     expect(document.activeElement).toBe(button)
@@ -77,7 +80,6 @@ describe('a menu of the tools', () => {
   })
 
   it.each([
-    ['Partition', 'Choose sides…', 'sides'],
     ['Drop', 'Delay, loss and copies…', 'settings'],
     ['More', 'Load…', 'settings'],
     ['More', 'Disk faults…', 'disks'],
@@ -92,8 +94,24 @@ describe('a menu of the tools', () => {
 })
 
 describe('servers', () => {
-  it('a server’s item crashes it, and then restarts it', async () => {
-    const { choose, crashed } = await openTools(null)
+  it.each([
+    ['Crash', 'Crash or restart a server', ['Crash S4']],
+    ['Partition', 'Isolate a server', ['Isolate S4', 'Move S4 to the other side']],
+    ['Drop', 'Drop the next message to a server', ['Drop the next message to S4']],
+  ])('%s names only the selected server', async (menu, unselected, selected) => {
+    const { press, selectServer } = await openTools(null)
+    const named = () =>
+      attributesOf('[role=menuitem]', 'aria-label').filter((label) => /S\d/u.test(label ?? ''))
+    await press(menu)
+    await one('[role=menu]')
+    expect([named(), whyNot(unselected)]).toEqual([[], 'Select a server first.'])
+    selectServer('S4')
+    await becomes(named, selected)
+  })
+
+  it('the selected server’s item crashes it, and then restarts it', async () => {
+    const { choose, crashed, selectServer } = await openTools(null)
+    selectServer('S2')
     await choose('Crash', 'Crash S2')
     await becomes(crashed, [serverId('S2')])
     await choose('Crash', 'Restart S2')
@@ -118,7 +136,7 @@ describe('servers', () => {
     // By default, a scenario's servers keep no entries anyway.
     const keeping = ledByS3.replace('\n', '\nopt tail=1000\n')
     const behind = `${keeping}\ncrash S5\nput c1.b y=1 @S3\nsettle\nheartbeat S3\nsettle`
-    const { choose, requests, cluster, world } = await openTools(null, behind)
+    const { choose, requests, cluster, world, selectServer } = await openTools(null, behind)
     await choose('More', 'Snapshot, and drop the entries')
     await becomes(
       () => requests,
@@ -127,6 +145,7 @@ describe('servers', () => {
         ...['S1', 'S2', 'S3', 'S4'].map((server) => ({ type: 'snapshot', server })),
       ],
     )
+    selectServer('S5')
     await choose('Crash', 'Restart S5')
     const { at } = world()
     while (world().at < at + 300_000) {
@@ -170,33 +189,21 @@ describe('partitions', () => {
     await becomes(sides, [])
   })
 
-  it('applies the chosen sides once both have a server, and closes', async () => {
-    const { press, choose, user, world, dialogs } = await openTools('sides')
-    await user.click(screen.getByLabelText('S1 on side A'))
-    expect(whyNot('Apply partition')).not.toBeNull()
-    await user.click(screen.getByLabelText('S4 on side B'))
-    await press('Apply partition')
-    await becomes(() => world().links.cuts.toSorted(), ['S1>S4', 'S4>S1'])
-    await becomes(() => dialogs, ['closed'])
-    await choose('Partition', 'Heal all')
-    await becomes(() => world().links.cuts, [])
-  })
-
-  it('isolates one server, and the table shows the new sides', async () => {
-    const { press, sides } = await openTools('sides')
-    await press('Partition')
-    await press(/^(Isolate|Cut off) S3$/u)
-    await becomes(sides, ['S1 S2 S4 S5', 'S3'])
-    const checked = () =>
-      [...document.querySelectorAll<HTMLInputElement>('[type=radio]')]
-        .filter((radio) => radio.checked)
-        .map((radio) => radio.getAttribute('aria-label')?.replace(' on side', ''))
-    await becomes(checked, ['S1 A', 'S2 A', 'S4 A', 'S5 A', 'S3 B'])
+  it('makes any sides by isolating and moving the selected server', async () => {
+    const { choose, sides, selectServer } = await openTools(null)
+    selectServer('S1')
+    await choose('Partition', 'Isolate S1')
+    await becomes(sides, ['S1', 'S2 S3 S4 S5'])
+    selectServer('S3')
+    await choose('Partition', 'Move S3 to the other side')
+    await becomes(sides, ['S1 S3', 'S2 S4 S5'])
+    selectServer('S4')
+    await choose('Partition', 'Isolate S4')
+    await becomes(sides, ['S1 S3', 'S2 S5', 'S4'])
   })
 
   it('has no partition for one server', async () => {
-    const { press } = await openTools('sides', 'cluster S1')
-    await sees('A partition needs two servers.')
+    const { press } = await openTools(null, 'cluster S1')
     await press('Partition')
     expect(whyNot('Cut off the leader with a minority')).toBe('There is only one server.')
   })

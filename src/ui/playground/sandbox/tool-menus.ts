@@ -1,4 +1,4 @@
-import { leaderOf } from '../../../core/world/queries'
+import type { Selection } from '../../../playground/store/selection-store'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import {
   clusterActions,
@@ -8,7 +8,7 @@ import {
   type ClusterSubject,
 } from '../../actions/cluster-actions'
 import { pageActions } from '../../actions/page-actions'
-import { serverActions, type ServerSubject } from '../../actions/server-actions'
+import { itemForSelected } from '../../actions/selected-server'
 import { toolActions, type ToolSubject } from '../../actions/tool-actions'
 
 /** One line of a menu. */
@@ -20,6 +20,7 @@ interface ToolItem {
 
 interface MenuSubject extends ClusterSubject, ToolSubject {
   readonly isPresenting: boolean
+  readonly selection: Selection | null
 }
 
 export type MenuName = 'Crash' | 'Partition' | 'Drop' | 'More'
@@ -28,20 +29,18 @@ type Groups = readonly (readonly ToolItem[])[]
 /** The items of each menu in the row of tools, in groups. */
 export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = {
   Crash: (subject) => [
-    forEachServer(serverActions.crashOrRestart, subject),
-    items(subject, clusterActions.crashLeader, clusterActions.crashAll, clusterActions.restartAll),
+    [...items(subject, clusterActions.crashLeader), itemForSelected('crashOrRestart', subject)],
+    items(subject, clusterActions.crashAll, clusterActions.restartAll),
     items(subject, clusterActions.splitVote),
   ],
   Partition: (subject) => [
-    [
-      { offer: offerOf(clusterActions.halves, subject), note: minorityOf(subject.world).join(' ') },
-      ...items(subject, toolActions.sides),
-    ],
-    forEachServer(serverActions.cutOffOrReconnect, subject),
+    [{ offer: offerOf(clusterActions.halves, subject), note: minorityOf(subject.world).join(' ') }],
+    // Together, these two make any partition.
+    [itemForSelected('cutOffOrReconnect', subject), itemForSelected('changeSide', subject)],
     items(subject, clusterActions.healAll),
   ],
   Drop: (subject) => [
-    forEachServer(serverActions.dropNext, subject),
+    [itemForSelected('dropNext', subject)],
     lossPercents.map((percent) => ({
       offer: offerOf(lossActions.set, { ...subject, percent }),
       isChosen: percent === subject.world.links.servers.lossPercent,
@@ -68,15 +67,4 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
 
 function items(subject: MenuSubject, ...actions: readonly Action<MenuSubject>[]): ToolItem[] {
   return actions.map((action) => ({ offer: offerOf(action, subject) }))
-}
-
-/** The action for each server, under the name that the search has for it: "Crash S2". */
-function forEachServer(action: Action<ServerSubject>, { world }: MenuSubject): ToolItem[] {
-  return Object.values(world.servers).map((slot) => {
-    const offer = offerOf(action, { world, slot })
-    return {
-      offer: { ...offer, label: offer.searchLabel ?? offer.label },
-      note: slot.id === leaderOf(world) ? 'leader' : undefined,
-    }
-  })
 }

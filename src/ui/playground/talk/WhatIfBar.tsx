@@ -73,21 +73,22 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
   const busyText = useStore(busyStoreOf(cluster))
   // Present has no header, where Share usually is.
   const isPresenting = useStore(viewStore, ({ route }) => route.isPresenting)
+  const selection = useStore(viewStore, (state) => state.selection)
   if (world === null) return null
   function showWholeRun(): void {
     viewStore.setState({ grain: 'substep' })
     setPresenting(viewStore, false)
     showPanel(viewStore, 'story')
   }
-  const groups = whatIfMenus[name](world, parts).filter((group) => group.length > 0)
+  const groups = whatIfMenus[name]({ world, parts, selection }).filter((group) => group.length > 0)
   return (
     <>
       {groups.map((group, place) => (
         <Fragment key={place}>
           {place > 0 && <hr />}
-          {group.map(({ label, note, whyNot, requests }) => (
+          {group.map(({ label, note, whyNot, requests }, row) => (
             <MenuItem
-              key={label}
+              key={row}
               {...{ label, note }}
               whyNot={busyText ?? whyNot}
               onChoose={() => run(() => act(cluster, requests))}

@@ -15,6 +15,7 @@ import {
   seesTexts,
   textsOf,
 } from '../../app/testing/read-page'
+import { selectServerOf } from '../../app/testing/select-server'
 import { openSlides, says, setReducedMotion, stepRow } from '../../app/testing/slides'
 import { talks } from './use-talk'
 
@@ -45,6 +46,12 @@ async function openInMotion(): Promise<OpenedApp> {
 async function choose(app: OpenedApp, menu: string, item: string): Promise<void> {
   await app.press(menu)
   await app.press(item)
+}
+
+/** Selects the server that the item names, and chooses the item. */
+async function chooseForServer(app: OpenedApp, menu: string, item: string): Promise<void> {
+  await selectServerOf(app, item)
+  await choose(app, menu, item)
 }
 
 describe('a demo', () => {
@@ -158,7 +165,7 @@ describe('What if…', () => {
   it('tells what follows, stays paused, and leads back to the same frame', async () => {
     const app = await openAt('figure-8', 6)
     await app.press('What if…')
-    await choose(app, 'Crash', 'Crash S4')
+    await chooseForServer(app, 'Crash', 'Crash S4')
     await says(/^S4 crashes/u)
     await arrivesAt(/^#\/demo\/figure-8\?try=/u)
     await choose(app, 'Write', 'Write x=5 at S1')
@@ -183,7 +190,7 @@ describe('What if…', () => {
     const started = new Promise<void>((resolve) => (start = resolve))
     vi.spyOn(app.cluster, 'fork').mockImplementationOnce(() => started.then(() => fork()))
     await app.press('What if…')
-    await choose(app, 'Crash', 'Crash S4')
+    await chooseForServer(app, 'Crash', 'Crash S4')
     await says(/^One moment/u)
     expect(textsOf('[data-actions] :disabled')).toEqual(['Back to the demo'])
     start()
@@ -193,7 +200,7 @@ describe('What if…', () => {
   it('can be shared, although Present has no header', async () => {
     const app = await openAt('retry', 1)
     await app.press('What if…')
-    await choose(app, 'Crash', 'Crash S2')
+    await chooseForServer(app, 'Crash', 'Crash S2')
     await choose(app, 'More', 'Share…')
     await becomes(() => app.viewStore.getState().dialog, 'share')
   })
@@ -201,7 +208,7 @@ describe('What if…', () => {
   it('begins a branch also for what the demo does next', async () => {
     const app = await openAt('retry', 1)
     await app.press('What if…')
-    await choose(app, 'Crash', 'Crash S1')
+    await chooseForServer(app, 'Crash', 'Crash S1')
     await arrivesAt(/try=/u)
   })
 
@@ -231,6 +238,7 @@ describe('Try it', () => {
     const app = await openSlides('#/learn/in-15-minutes/why-copies')
     await app.press('Try it')
     await says(invitation)
+    await selectServerOf(app, 'Restart S4')
     await app.press('Crash')
     expect(textsOf('[role=menu]').join()).not.toContain('leader')
     await app.press('Restart S4')
@@ -247,20 +255,19 @@ describe('Try it', () => {
   it('promises no write that cannot finish, and is turned by a clicker', async () => {
     const app = await openSlides('#/learn/in-15-minutes/why-copies')
     await app.press('Try it')
-    await choose(app, 'Cut', 'Isolate S1')
+    await chooseForServer(app, 'Cut', 'Isolate S1')
     await says(/Writes have to wait/u)
     await app.user.keyboard('{PageUp}')
     await says(/^(?!.*links are cut)/u)
-    await choose(app, 'Crash', 'Crash S2')
-    await choose(app, 'Crash', 'Crash S3')
+    await chooseForServer(app, 'Crash', 'Crash S2')
+    await chooseForServer(app, 'Crash', 'Crash S3')
     await says('S2, S3 and S4 are down. Too few can work together, so no write can finish.')
   })
 
   it('says why a write still waits when new ones can finish', async () => {
     const app = await openSlides('#/learn/in-15-minutes/why-copies')
     await app.press('Try it')
-    await app.press('Crash')
-    await app.press('Restart S4')
+    await chooseForServer(app, 'Crash', 'Restart S4')
     await choose(app, 'Cut', 'Split in two')
     await choose(app, 'Write', 'Write x=2')
     await says(/Writes have to wait/u)
@@ -291,7 +298,7 @@ describe('Try it', () => {
   it('tells the story once the lesson has its words, also when it is reopened', async () => {
     const app = await openSlides('#/learn/in-15-minutes/second-write')
     await app.press('Try it')
-    await choose(app, 'Crash', 'Crash S1')
+    await chooseForServer(app, 'Crash', 'Crash S1')
     await says(/^The leader S1 crashes/u)
     const address = location.hash
     const entry: unknown = history.state

@@ -4,45 +4,66 @@ import { operationIn } from '../../../core/server/execute'
 import { leaderOf, logOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
+import type { Selection } from '../../../playground/store/selection-store'
 import { offerOf, type Action, type Offer } from '../../actions/action'
-import { clusterActions } from '../../actions/cluster-actions'
+import { clusterActions, type ClusterSubject } from '../../actions/cluster-actions'
 import { lastWrittenKey } from '../../actions/command-target'
-import { isDown, isLeader, serverActions, type ServerSubject } from '../../actions/server-actions'
+import { itemForSelected, type SelectedAction } from '../../actions/selected-server'
+import { isLeader } from '../../actions/server-actions'
 import type { Parts } from '../../parts/picture-context'
 
 interface WhatIfItem extends Pick<Offer, 'label' | 'whyNot' | 'requests'> {
   readonly note?: string | undefined
 }
 
+interface MenuSubject {
+  readonly world: World
+  readonly parts: Parts
+  readonly selection: Selection | null
+}
+
 export type MenuName = 'Write' | 'Crash' | 'Cut' | 'More'
 type Groups = readonly (readonly WhatIfItem[])[]
 
 /** The four menus of a “what if”, in groups. They name no part of the picture that is hidden. */
-export const whatIfMenus: Readonly<Record<MenuName, (world: World, parts: Parts) => Groups>> = {
-  Write: (world, parts) => [
+export const whatIfMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = {
+  Write: ({ world, parts }) => [
     toEachLeader(world, parts, `Write x=${newValue(world)}`, (server) => {
       const write = { type: 'put', key: 'x', value: newValue(world), isOnce: true } as const
       return { ...write, server, mode: null, as: clientIn(world) }
     }),
   ],
-  Crash: (world, parts) => [forEach(serverActions.crashOrRestart, world, parts, () => true)],
-  Cut: (world, parts) => [
-    forEach(serverActions.cutOffOrReconnect, world, parts, () => true),
+  Crash: (subject) => [
     [
-      { ...offerOf(clusterActions.halves, { world, isPaused: true }), label: 'Split in two' },
-      offerOf(clusterActions.healAll, { world, isPaused: true }),
+      ...(subject.parts.has('roles') ? [onCluster(clusterActions.crashLeader, subject)] : []),
+      onSelected('crashOrRestart', subject),
     ],
+    [onCluster(clusterActions.crashAll, subject), onCluster(clusterActions.restartAll, subject)],
   ],
-  More(world, parts) {
+  Cut: (subject) => [
+    [{ ...onCluster(clusterActions.halves, subject), label: 'Split in two' }],
+    [onSelected('cutOffOrReconnect', subject), onSelected('changeSide', subject)],
+    [onCluster(clusterActions.healAll, subject)],
+  ],
+  More(subject) {
+    const { world, parts } = subject
     const key = lastWrittenKey(world)
-    const canTimeOut = (slot: ServerSlot) => parts.has('timers') && !isDown(slot) && !isLeader(slot)
     return [
       toEachLeader(world, parts, `Read ${key}`, (server) => {
         return { type: 'get', key, server, mode: null, as: clientIn(world) }
       }),
-      forEach(serverActions.timeOut, world, parts, canTimeOut),
+      parts.has('timers') ? [onSelected('timeOut', subject)] : [],
     ]
   },
+}
+
+function onCluster(action: Action<ClusterSubject>, { world }: MenuSubject): WhatIfItem {
+  return offerOf(action, { world, isPaused: true })
+}
+
+function onSelected(name: SelectedAction, subject: MenuSubject): WhatIfItem {
+  const { offer, note } = itemForSelected(name, subject)
+  return { ...offer, note }
 }
 
 /** One more than the highest number that a server has for x, in its log or among its values. */
@@ -86,19 +107,4 @@ function clientIn(world: World): { readonly client: string; readonly serial: num
     ({ server }) => server !== null && get(server.store.sessions, 'A') !== undefined,
   )
   return hasSession ? { client: 'A', serial: world.count + 1 } : null
-}
-
-function forEach(
-  action: Action<ServerSubject>,
-  world: World,
-  parts: Parts,
-  applies: (slot: ServerSlot) => boolean,
-): readonly WhatIfItem[] {
-  return Object.values(world.servers)
-    .filter(applies)
-    .map((slot) => {
-      const offer = offerOf(action, { world, slot })
-      const note = parts.has('roles') && isLeader(slot) ? 'leader' : undefined
-      return { ...offer, label: offer.searchLabel ?? offer.label, note }
-    })
 }
