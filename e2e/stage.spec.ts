@@ -68,7 +68,7 @@ test('a line across the ring is a partition, and one beside it is nothing', asyn
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true })
 
-  test('a finger draws a line from side to side, and a tap still selects', async ({
+  test('a finger draws a line in any direction, and a tap still selects', async ({
     raft,
     view,
     stage,
@@ -82,6 +82,8 @@ test.describe('on a phone', () => {
     await expect(view.button('Cut: this link')).toHaveCount(0)
     await stage.drawLine(await stage.between('S4', 'S5'), await stage.between('S2', 'S3'), 'finger')
     await expect(view.headline).toContainText('partitioned: S1 S2 S5 | S3 S4')
+    await stage.drawLine(await stage.between('S1', 'S2'), await stage.between('S3', 'S4'), 'finger')
+    await expect(view.headline).toContainText('partitioned: S1 S4 S5 | S2 S3')
   })
 })
 

@@ -42,7 +42,7 @@ export function Flow() {
       nodeTypes={nodeTypes}
       {...handlers}
       onPaneClick={() => select(viewStore, null)}
-      onTouchStartCapture={leaveToPage}
+      onTouchStartCapture={leaveToLine}
       nodesDraggable={false}
       nodeDragThreshold={clickDistance}
       paneDragThreshold={clickDistance}
@@ -100,8 +100,8 @@ function flowNodes({ servers, disc }: StageLayout): Node[] {
   }))
 }
 
-/** One finger scrolls the page or draws a line, unless it is on a server. Two fingers zoom and pan the stage. */
-function leaveToPage(event: TouchEvent): void {
+/** One finger draws a line, unless it is on a server. Two fingers zoom and pan the stage. */
+function leaveToLine(event: TouchEvent): void {
   const { target, touches } = event
   const isOnServer = target instanceof Element && target.closest('[data-server]') !== null
   if (touches.length === 1 && !isOnServer) event.stopPropagation()
