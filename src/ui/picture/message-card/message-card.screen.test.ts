@@ -5,7 +5,7 @@ import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { controls, openApp, waitFor } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one, textsOf } from '../../app/testing/read-page'
-import { Stage } from '../stage/world/WorldStage'
+import { Stage } from '../stage/world/Stage'
 import { inLesson } from '../testing/pictures'
 import { SlideMessage } from './SlideMessage'
 

@@ -7,7 +7,7 @@ import { ClientLines } from '../commands/ClientLines'
 import { ShownCommands } from '../commands/ShownCommands'
 import { Rows } from '../rows/Rows'
 import { SandboxFaults } from '../rows/SandboxFaults'
-import { Stage } from '../stage/world/WorldStage'
+import { Stage } from '../stage/world/Stage'
 import { StepMarks } from '../stage/world/StepMarks'
 
 type Part = PictureSpec['parts'] extends ReadonlySet<infer Name> ? Name : never

@@ -11,17 +11,22 @@ it.each([
   {
     why: 'the minority',
     lines: [five, 'part S1,S2|S3,S4,S5'],
-    notes: ['S1 S2 can’t commit 2 of 5 voters'],
+    notes: ['S1 S2 can’t commit, 2 of 5 voters'],
   },
   {
     why: 'both halves of four',
     lines: ['cluster S1 S2 S3 S4\nready', 'part S1,S2|S3,S4'],
-    notes: ['S1 S2 can’t commit 2 of 4 voters', 'S3 S4 can’t commit 2 of 4 voters'],
+    notes: ['No side can commit'],
+  },
+  {
+    why: 'each of two small sides',
+    lines: [five, 'part S1|S2|S3,S4,S5'],
+    notes: ['S1 | S2 can’t commit'],
   },
   {
     why: 'the larger side, if it has a learner and a spare',
     lines: [threeAndSpares, 'demote S4\nsettle', 'part S1,S2|S3,S4,S5'],
-    notes: ['S3 S4 S5 can’t commit 1 of 3 voters'],
+    notes: ['S3 S4 S5 can’t commit, 1 of 3 voters'],
   },
   {
     why: 'the larger side, if two of it were removed and don’t know',
@@ -32,17 +37,17 @@ it.each([
       'joint S1 S1,S2,S3\nsettle',
       'part S1,S2|S3,S4,S5',
     ],
-    notes: ['S3 S4 S5 can’t commit 1 of 3 voters'],
+    notes: ['S3 S4 S5 can’t commit, 1 of 3 voters'],
   },
   {
     why: 'the new majority in joint consensus, but not the old one that knows no change',
     lines: [threeAndSpares, 'part S1,S4,S5|S2,S3', 'joint S1 S1,S2,S3,S4,S5\nsettle'],
-    notes: ['S1 S4 S5 can’t commit 1 of 3 old voters'],
+    notes: ['S1 S4 S5 can’t commit, 1 of 3 old voters'],
   },
   {
     why: 'only a single server, if less than a majority commits',
     lines: [five, 'opt majorityCommits=false', 'part S1,S2|S3,S4|S5'],
-    notes: ['S5 can’t commit 1 of 5 voters'],
+    notes: ['S5 can’t commit, 1 of 5 voters'],
   },
 ])('the side that can’t commit is $why', async ({ lines, notes }) => {
   await openPicture(lines.join('\n'), ringAndRows)

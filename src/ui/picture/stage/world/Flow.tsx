@@ -8,9 +8,7 @@ import { ClientLetters } from '../../commands/ClientLetters'
 import { divideOf } from '../../layout/divide'
 import { Flights } from '../../links/Flights'
 import { DrawnLine } from '../by-hand/DrawnLine'
-import { LineHint } from '../by-hand/LineHint'
 import { PointerOffer } from '../by-hand/PointerOffer'
-import { SideNotes } from '../by-hand/SideNotes'
 import { Halves } from '../Halves'
 import { Links } from '../../links/Links'
 import { SelectionBar } from './SelectionBar'
@@ -72,8 +70,6 @@ export function Flow() {
           <BusyLinks />
           <Links />
           <Halves />
-          <LineHint />
-          {sides.length > 0 && <SideNotes />}
         </div>
         <DrawnLine />
         <ClientLetters />

@@ -1,4 +1,4 @@
-import { Suspense, useContext, useMemo, useState, type PropsWithChildren } from 'react'
+import { useContext, useMemo, useState, type PropsWithChildren, type ReactNode } from 'react'
 
 import { modeOf } from '../../../../route'
 import { usePicture } from '../../../parts/picture-context'
@@ -7,7 +7,6 @@ import { useFrameStore } from '../../../parts/use-frame-store'
 import { ClientLetters } from '../../commands/ClientLetters'
 import { StepContext } from '../../layout/stage-context'
 import { FixedStage } from '../FixedStage'
-import { LazyFlow } from './lazy-flow'
 import { Captions } from '../server/Captions'
 import { StageFrame } from '../StageFrame'
 import { LinkList } from './LinkList'
@@ -17,10 +16,11 @@ import { useWorldRing } from './use-world-ring'
 interface WorldStageProps extends PropsWithChildren {
   readonly isOnSlide: boolean
   readonly hasCaptions: boolean
+  readonly note?: ReactNode
 }
 
 /** The stage of the cluster in the stores. Its children draw it. */
-function WorldStage({ isOnSlide, hasCaptions, children }: WorldStageProps) {
+export function WorldStage({ isOnSlide, hasCaptions, note, children }: WorldStageProps) {
   const ring = useWorldRing(isOnSlide)
   const hasLinks = usePicture().parts.has('links')
   // A lesson has other servers than those that the user has placed.
@@ -29,26 +29,10 @@ function WorldStage({ isOnSlide, hasCaptions, children }: WorldStageProps) {
   )
   const [focusedLink, setFocusedLink] = useState<string | null>(null)
   return (
-    <StageFrame {...{ ring, isOnSlide, moved, hasCaptions, focusedLink }}>
+    <StageFrame {...{ ring, isOnSlide, moved, hasCaptions, focusedLink, note }}>
       {children}
       {hasLinks && <LinkList onFocus={setFocusedLink} />}
     </StageFrame>
-  )
-}
-
-/** The ring of the sandbox: servers, links, faults and messages. */
-export function Stage() {
-  const fixed = (
-    <FixedStage Card={CardLoader}>
-      <ClientLetters />
-    </FixedStage>
-  )
-  return (
-    <WorldStage isOnSlide={false} hasCaptions={false}>
-      <Suspense fallback={fixed}>
-        <LazyFlow />
-      </Suspense>
-    </WorldStage>
   )
 }
 
