@@ -87,6 +87,11 @@ test('a saved picture is the view on the screen', async ({ raft, share }) => {
     await expect(raft.screen.button('Follow')).toBeVisible()
     await expectSaved(parts.entries)
   })
+  await test.step('the ring, with the note of a partition', async () => {
+    await raft.partition(['S1', 'S2'])
+    await expectSaved(raft.screen.text('S1 S2 can’t commit'))
+    await raft.heal()
+  })
   await test.step('Space-time, moved to earlier events', async () => {
     await share.search('View: space-time')
     const range = parts.eventRange

@@ -1,7 +1,7 @@
 import { RequestError } from '../../../core/lib/request-error'
 import { sentenceOf } from '../../controls/time/shown-sentence'
 import type { Stores } from '../../parts/stores'
-import { svgOfFrame, svgOfView } from '../../picture/slide/saved-frame'
+import { svgOfFrame, svgOfSandbox, svgOfView } from '../../picture/slide/saved-frame'
 import { shownSlideStore } from '../../picture/slide/shown-slide'
 import { stillOf } from '../../picture/slide/still'
 import { copyOfView, type ViewCopy } from '../../picture/slide/view-copy'
@@ -19,7 +19,12 @@ export function holdPicture(stores: Stores): () => Promise<string> {
   if (slide !== null) return () => svgOfFrame(still, slide, logs)
   const { debugStore, clusterStore } = still
   const { text } = sentenceOf(debugStore.getState(), clusterStore.getState(), false, grain)
-  if (stage === 'ring') return () => svgOfFrame(still, { sentence: text }, logs)
+  if (stage === 'ring') {
+    const copies = Array.from(document.querySelectorAll(sandboxParts), copyOfView)
+    if (copies.length > 0) return () => svgOfSandbox(copies, text)
+    // A page without the sandbox's screen saves its cluster as a slide.
+    return () => svgOfFrame(still, { sentence: text }, logs)
+  }
   const held = copyOf(drawnView)
   return async () => {
     const copy = held ?? copyOf(drawnView)
@@ -27,6 +32,9 @@ export function holdPicture(stores: Stores): () => Promise<string> {
     return svgOfView(copy, text)
   }
 }
+
+/** The parts of the sandbox's screen that belong to its picture. */
+const sandboxParts = 'main :is([data-shown-view], [data-table] > *)'
 
 /** Doesn't match while the view has no drawing, for example because it is still reading the run. */
 const drawnView = '[data-shown-view]:has(svg)'

@@ -77,6 +77,7 @@ HTMLElement.prototype.animate = function (frames, timing) {
   }
   return { cancel() {} } as Animation
 }
+Element.prototype.getAnimations = () => []
 
 // happy-dom misreads ranges such as `(width < 37.5rem)`.
 const matchPixels = matchMedia.bind(window)

@@ -10,7 +10,7 @@ import { SlidePicture } from './SlidePicture'
 import styles from './SlidePicture.module.css'
 import { drawAside, untilDrawn } from './still'
 import { svgOf } from './svg-of'
-import { CopiedView, type ViewCopy } from './view-copy'
+import { CopiedParts, CopiedView, type ViewCopy } from './view-copy'
 
 /** Messages have the plain words that they have on the screen. */
 const specOfRun: PictureSpec = {
@@ -38,6 +38,11 @@ export function svgOfFrame(
     </StoresContext>,
     sentence,
   )
+}
+
+/** The sandbox's ring and table and their sentence as an SVG file, just as they stand on the screen. */
+export function svgOfSandbox(copies: readonly ViewCopy[], sentence: string): Promise<string> {
+  return svgWithSentence(styles.viewFile, <CopiedParts copies={copies} />, sentence)
 }
 
 /** Any other view and its sentence as an SVG file, at the size that the view has on the screen. */

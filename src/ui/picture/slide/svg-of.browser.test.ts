@@ -61,3 +61,25 @@ it('draws the outline with which the page marks something', () => {
   const file = fileOf('<div style="height: 20px; outline: 2px solid #0000ff"></div>')
   expect(file.querySelector('rect[stroke="#0000ff"]')?.getAttribute('width')).toBe('102')
 })
+
+it('draws a mark that is clipped to a triangle as a triangle', () => {
+  const mark = `content: ''; position: absolute; inset: 0; background: #0000ff; clip-path: polygon(50% 0, 100% 100%, 0 100%)`
+  const file = fileOf(
+    `<style>.mark::after { ${mark} }</style><div class="mark" style="position: relative; height: 20px"></div>`,
+  )
+  const triangle = file.querySelector('polygon[fill="#0000ff"]')
+  expect(triangle?.getAttribute('points')).toBe('-9950 30 -9900 50 -10000 50')
+  expect(file.querySelector('rect[fill="#0000ff"]')).toBeNull()
+})
+
+it('sorts the children of an element without a box among its neighbours', () => {
+  const layer = (z: number) => `<div style="position: relative; z-index: ${z}">${z}</div>`
+  const file = fileOf(`${layer(0)}<div style="display: contents">${layer(1)}${layer(-1)}</div>`)
+  const words = [...file.querySelectorAll('text')].map(({ textContent }) => textContent)
+  expect(words).toEqual(['-1', '0', '1'])
+})
+
+it('draws the halo around a mark', () => {
+  const file = fileOf('<div style="height: 20px; box-shadow: 0 0 0 2px #0000ff"></div>')
+  expect(file.querySelector('rect[stroke="#0000ff"]')?.getAttribute('width')).toBe('102')
+})

@@ -1,4 +1,5 @@
 import { withoutIllegalXml } from '../../../core/lib/xml-text'
+import { pairOf } from '../layout/lane'
 
 /**
  * Draws a part of the page as an SVG file, just as it is laid out now. The file has shapes and text only, without
@@ -45,7 +46,8 @@ function draw(element: Element, parent: SVGElement, clip: DOMRect): void {
     const inside = clips ? rect : clip
     for (const child of shownChildren(element).toSorted((a, b) => layerOf(a) - layerOf(b))) {
       if (child instanceof Element) draw(child, content, inside)
-      else if (child instanceof Text && isSeen) drawText(child, element, content, inside)
+      else if (child instanceof Text && isSeen)
+        drawText(child, child.parentElement ?? element, content, inside)
     }
     if (isSeen) drawOutline(rect, style, zoomOf(element), into)
     if (isSeen) drawAfter(element, rect, into)
@@ -75,7 +77,13 @@ function shownChildren(element: Element): readonly Node[] {
   const children = [...element.childNodes]
   return element.matches('details:not([open])')
     ? children.filter(({ nodeName }) => nodeName === 'SUMMARY')
-    : children
+    : children.flatMap(boxesOf)
+}
+
+/** An element without a box leaves its children among the layers of its parent. */
+function boxesOf(node: Node): readonly Node[] {
+  const hasNoBox = node instanceof Element && getComputedStyle(node).display === 'contents'
+  return hasNoBox ? shownChildren(node) : [node]
 }
 
 function layerOf(node: Node): number {
@@ -93,6 +101,7 @@ function drawBox(rect: DOMRect, style: CSSStyleDeclaration, zoom: number, into: 
   const pattern = /rgba?\([^)]+\)/.exec(style.backgroundImage)?.[0]
   const fill = paint('fill', pattern ?? style.backgroundColor)
   const rx = Math.min(parseFloat(style.borderTopLeftRadius) * zoom, width / 2, height / 2)
+  drawHalo({ x, y, width, height, rx }, style, zoom, into)
   if (fill['fill'] !== 'none') into.append(shape('rect', { x, y, width, height, rx, ...fill }))
   const hasSides = parseFloat(style.borderLeftWidth) !== 0
   for (const side of hasSides ? (['Top'] as const) : (['Top', 'Bottom'] as const)) {
@@ -109,6 +118,21 @@ function drawBox(rect: DOMRect, style: CSSStyleDeclaration, zoom: number, into: 
         : shape('path', { d: `M${x} ${level}H${x + width}`, ...edge }),
     )
   }
+}
+
+/** A shadow without offset or blur is a halo. It keeps a mark, such as matchIndex's dot, apart from what lies under it. */
+function drawHalo(
+  { x, y, width, height, rx }: Readonly<Record<'x' | 'y' | 'width' | 'height' | 'rx', number>>,
+  { boxShadow }: CSSStyleDeclaration,
+  zoom: number,
+  into: SVGElement,
+): void {
+  const [, colour, spread] = /^(\w+\([^)]+\)) 0px 0px 0px ([\d.]+)px$/u.exec(boxShadow) ?? []
+  if (colour === undefined) return
+  const line = Number(spread) * zoom
+  const around = { x: x - line / 2, y: y - line / 2, width: width + line, height: height + line }
+  const stroke = { ...paint('stroke', colour), 'stroke-width': line }
+  into.append(shape('rect', { ...around, rx: rx + line / 2, fill: 'none', ...stroke }))
 }
 
 /** An outline marks what is selected, or what a lesson points at. */
@@ -135,7 +159,7 @@ function dashes(borderStyle: string, line: number): Attributes {
   return borderStyle === 'dashed' ? { 'stroke-dasharray': `${2 * line} ${1.5 * line}` } : {}
 }
 
-/** The box that a style sheet adds to the end of an element: the outline of a new snapshot. */
+/** The box that a style sheet adds to the end of an element: the outline of a new snapshot, or nextIndex's triangle. */
 function drawAfter(element: Element, { x, y }: DOMRect, into: SVGElement): void {
   const style = getComputedStyle(element, '::after')
   if (style.content === 'none' || style.position !== 'absolute') return
@@ -146,7 +170,21 @@ function drawAfter(element: Element, { x, y }: DOMRect, into: SVGElement): void 
     style.width,
     style.height,
   ].map((length) => parseFloat(length) * zoom)
-  drawBox(new DOMRect(x + left, y + top, width, height), style, zoom, into)
+  const box = new DOMRect(x + left, y + top, width, height)
+  if (style.clipPath.startsWith('polygon(')) drawPolygon(box, style, into)
+  else drawBox(box, style, zoom, into)
+}
+
+/** The background of a box that is clipped to a polygon. Its corners must be percentages or 0. */
+function drawPolygon(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): void {
+  const corners = style.clipPath.slice('polygon('.length).split(',')
+  const points = corners.map((corner) => {
+    const [across = 0, down = 0] = corner.trim().split(' ').map(parseFloat)
+    return pairOf({ x: box.x + (across / 100) * box.width, y: box.y + (down / 100) * box.height })
+  })
+  into.append(
+    shape('polygon', { points: points.join(' '), ...paint('fill', style.backgroundColor) }),
+  )
 }
 
 /**

@@ -19,7 +19,7 @@ export function LineHint() {
     ({ route }) => route.page === 'sandbox' && !route.isPresenting,
   )
   if (hasActed || !isSandbox || !canSplit) return null
-  return <p data-hint>Draw a line across the ring to split the network.</p>
+  return <p data-screen-only>Draw a line across the ring to split the network.</p>
 }
 
 /** It belongs to the cluster, so that the hint doesn't return with the ring after another view. */

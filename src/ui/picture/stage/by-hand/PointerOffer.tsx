@@ -63,7 +63,11 @@ export function PointerOffer() {
   })
   useEffect(() => () => clearTimeout(timer.current), [])
 
-  return <div ref={layer}>{pointed !== null && <OfferButton pointed={pointed} />}</div>
+  return (
+    <div ref={layer} data-screen-only>
+      {pointed !== null && <OfferButton pointed={pointed} />}
+    </div>
+  )
 }
 
 /** What an element of this layer's stage draws. */

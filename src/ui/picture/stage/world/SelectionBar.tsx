@@ -84,6 +84,7 @@ function Buttons({ subject }: { readonly subject: Subject }) {
       style={place}
       className={`${styles.selection} nopan nowheel`}
       data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
+      data-screen-only
       role="group"
       aria-label="Selection"
     >

@@ -25,7 +25,7 @@ export function StageTools() {
   }, [isShifted, setViewport])
   const how = { duration: isCalm ? 0 : 180 }
   return (
-    <div className={`${toolStyles.tools} ${styles.tools}`}>
+    <div className={`${toolStyles.tools} ${styles.tools}`} data-screen-only>
       {isMoved && tool('Arrange as a ring', 'ring', () => viewStore.setState({ moved: {} }))}
       {isZoomed && (
         <>
