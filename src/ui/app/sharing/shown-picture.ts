@@ -34,7 +34,7 @@ export function holdPicture(stores: Stores): () => Promise<string> {
 }
 
 /** The parts of the sandbox's screen that belong to its picture. */
-const sandboxParts = 'main :is([data-shown-view], [data-table] > *)'
+const sandboxParts = 'main :is([data-faults], [data-shown-view], [data-clients], [data-table] > *)'
 
 /** Doesn't match while the view has no drawing, for example because it is still reading the run. */
 const drawnView = '[data-shown-view]:has(svg)'

@@ -85,7 +85,7 @@ function Parts() {
           </Region>
         </div>
         {view === 'ring' && (
-          <div className={styles.clients}>
+          <div className={styles.clients} data-clients>
             <ClientLines lines={clientLines} />
           </div>
         )}
