@@ -1,10 +1,11 @@
 import { grouped } from '../../core/explain/words'
+import { RequestError } from '../../core/lib/request-error'
 import { listedBranches } from '../../playground/debug/branches/branch-list'
 import type { Move } from '../../playground/debug/debugger'
 import { navigate } from '../../playground/store/navigate'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { leaveWhatIf } from '../../playground/store/what-if'
-import { watchesDemo } from '../../route'
+import { isTalk } from '../../route'
 import type { Stores } from '../parts/stores'
 import { plainKey, type Action } from './action'
 import { showPanel } from './page-actions'
@@ -46,7 +47,7 @@ export const timeActions = {
     key: {
       codes: ['arrowright'],
       shown: '→',
-      help: 'next step of the story; at the end, run on until there is one',
+      help: 'next step or message; at the end, run on until there is one',
       repeats: true,
     },
     run: moves('nextStep'),
@@ -56,7 +57,7 @@ export const timeActions = {
     key: {
       codes: ['arrowleft'],
       shown: '←',
-      help: 'previous step of the story',
+      help: 'previous step or message',
       repeats: true,
     },
     whyNot: whyNotBack,
@@ -100,8 +101,12 @@ export const timeActions = {
     key: plainKey('G', 'go to an event by its number'),
     run({ viewStore }) {
       const { route } = viewStore.getState()
-      // A talk has no pane, and a stray key must not end it.
-      if (route.isPresenting || watchesDemo(route)) return
+      // Other pages have no pane, and a stray key must not end a talk or a lesson.
+      const isDebugger = (route.page === 'sandbox' || route.page === 'debug') && !isTalk(route)
+      if (!isDebugger || route.isPresenting)
+        throw new RequestError(
+          'Only the sandbox and the debugger can go to an event by its number.',
+        )
       showPanel(viewStore, 'branches')
       viewStore.setState({ wantedField: 'go-to-event' })
     },

@@ -6,7 +6,7 @@ import { becomes } from './testing/read-page'
 describe('an address opens its page', () => {
   it.each([
     ['#/sandbox', 'No leader. Writes have to wait.', 'Sandbox'],
-    ['#/debug', 'The first event happens next.', 'Debug: next – Sandbox'],
+    ['#/debug', 'S4 times out', 'Debug: next – Sandbox'],
     ['#/demo/election', 'An election', 'An election – Demos'],
     ['#/learn', 'Learn how Raft works', 'Learn'],
     [

@@ -4,7 +4,7 @@ import { describeStep, shortNames } from '../../judge/trace-run/trace-words'
 import { grouped } from '../../core/explain/words'
 import { timeActions } from '../actions/time-actions'
 import { Icon } from '../parts/Icon'
-import { useMedia } from '../parts/use-media'
+import { useIsSmallWindow } from '../parts/use-media'
 import { MoveButton, Sentence, TimeBar } from '../controls/time/TimeBar'
 import { NumberField } from '../controls/time/NumberField'
 import { Playhead, StepSlider, TermLine } from '../controls/time/StepSlider'
@@ -124,7 +124,7 @@ function Dots({ cursor: { timeline, step, current }, player }: PartProps) {
 
 /** The run by single events. The steps of the workshop are as small as its events, so it has buttons for larger moves. */
 function Details({ cursor: { run, scale }, player }: PartProps) {
-  const isSmall = useMedia('(width < 37.5rem), (height < 31.25rem)')
+  const isSmall = useIsSmallWindow()
   const isPresenting = useIsPresenting()
   const buttons = scale.unit === 'move' && (
     <div className={styles.moves}>

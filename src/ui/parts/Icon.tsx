@@ -11,7 +11,6 @@ const paths = {
   close: <path d="M4 4l8 8m0-8l-8 8" />,
   ok: <path d="m3 8.5 3.2 3.2L13 4.8" />,
   bad: <path d="M4 4l8 8m0-8l-8 8" />,
-  fork: <path d="M8 14V9.5M4 2.5v2c0 2.5 4 2.5 4 5 0-2.5 4-2.5 4-5v-2" />,
   differs: <path d="m8 3 5 5-5 5-5-5z" fill="currentColor" stroke="none" />,
   fit: <path d="M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10" />,
   ring: <circle cx="8" cy="8" r="5.5" strokeDasharray="0.1 4.22" strokeWidth="3" />,

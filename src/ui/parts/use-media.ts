@@ -21,6 +21,11 @@ export function useIsPhone(): boolean {
   return useMedia('(width < 37.5rem)')
 }
 
+/** Whether the window is that of a phone, upright or on its side. */
+export function useIsSmallWindow(): boolean {
+  return useMedia('(width < 37.5rem), (height < 31.25rem)')
+}
+
 const lists = new Map<string, MediaQueryList>()
 
 /** One for each query, because every message in flight uses it. */

@@ -8,6 +8,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { usePlayback } from './use-playback'
 
 export interface ShownStory {
   readonly steps: readonly StoryStep[]
@@ -41,17 +42,30 @@ export function useSubject(): { subject: Subject | undefined; isAtMoment: boolea
   })
 }
 
-/** The event that is shown while the user moves by message. Null for any other size of step, and while time runs. */
+/**
+ * The event that is shown while the user moves by message. Null for any other size of step, and while time or a replay
+ * runs. A lesson and a frame keep the marks of their own steps.
+ */
 export function useMessageStep(): RecordedStep | null {
-  const { clusterStore, debugStore, viewStore } = useStores()
-  const isByMessage = useFrameStore(viewStore, ({ grain }) => grain === 'message')
+  const isByMessage = useFrameStore(useStores().viewStore, ({ grain }) => grain === 'message')
+  const { isReplaying } = usePlayback()
+  const { kind } = usePicture()
+  const { past, latest } = useMainSteps(isByMessage && !isReplaying && kind === 'run')
+  return past ?? latest
+}
+
+/** The event that led to the past moment, and to the paused present, not counting a write or a hash after it. */
+export function useMainSteps(
+  isWanted = true,
+): Readonly<Record<'past' | 'latest', RecordedStep | null>> {
+  const { clusterStore, debugStore } = useStores()
   const past = useFrameStore(debugStore, ({ moment }) =>
-    isByMessage && moment !== null ? (mainOf(moment.recent) ?? null) : null,
+    isWanted && moment !== null ? (mainOf(moment.recent) ?? null) : null,
   )
   const latest = useFrameStore(clusterStore, ({ world, lately }) =>
-    isByMessage && world?.perMille === 0 ? (mainOf(lately) ?? null) : null,
+    isWanted && world?.perMille === 0 ? (mainOf(lately) ?? null) : null,
   )
-  return past ?? latest
+  return { past, latest }
 }
 
 /** The first event whose changes are marked: that of the story's step, or the one message that is shown. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 
-import { mainOf } from '../../../playground/debug/moves/stopping-places'
+import { useMainSteps } from '../../actions/playback/use-story'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
@@ -32,12 +32,7 @@ export function useShownEvent(): number | null {
 }
 
 function useMainEvents(): Readonly<Record<'past' | 'latest', number | null>> {
-  const { clusterStore, debugStore } = useStores()
-  const past = useFrameStore(debugStore, ({ moment }) =>
-    moment === null ? null : (mainOf(moment.recent)?.event ?? moment.event),
-  )
-  const latest = useFrameStore(clusterStore, ({ world, lately }) =>
-    world?.perMille === 0 ? (mainOf(lately)?.event ?? null) : null,
-  )
-  return { past, latest }
+  const { past, latest } = useMainSteps()
+  const moment = useFrameStore(useStores().debugStore, (state) => state.moment?.event ?? null)
+  return { past: past?.event ?? moment, latest: latest?.event ?? null }
 }

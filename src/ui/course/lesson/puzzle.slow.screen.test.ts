@@ -339,6 +339,13 @@ describe('the learner’s work in a puzzle', () => {
     return app
   }
 
+  it('stays on the screen after G, which belongs to the debugger', async () => {
+    const app = await openSolved()
+    await app.user.keyboard('g')
+    await sees('Only the sandbox and the debugger can go to an event by its number.', document.body)
+    expect(app.viewStore.getState().route.page).toBe('lesson')
+  })
+
   it.each([
     ['{ArrowLeft}', 'You are looking at another moment.'],
     ['{Home}', 'Your moves are kept'],

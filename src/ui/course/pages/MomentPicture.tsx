@@ -7,7 +7,7 @@ import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { HistoryOperation } from '../../../judge/linearizability/history'
 import { drawnRole } from '../../parts/server/server-view'
-import { MessageShape } from '../../picture/links/MessageShape'
+import { MessageDot } from '../../picture/links/MessageShape'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { Disc } from '../../picture/stage/server/ServerDisc'
 import styles from './MomentPicture.module.css'
@@ -104,7 +104,7 @@ function Ring({ world }: { readonly world: World }) {
         const style = squareAt(0.58 * a.x + 0.42 * b.x, 0.58 * a.y + 0.42 * b.y, 8)
         return (
           <span key={key} className={styles.part} style={style}>
-            <MessageShape message={message} form="quiet" />
+            <MessageDot message={message} />
           </span>
         )
       })}

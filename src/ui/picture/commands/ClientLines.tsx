@@ -11,7 +11,7 @@ import styles from './Clients.module.css'
 import type { CommandView } from './command-view'
 import { useIsWrong, useShownCommands } from './ShownCommands'
 
-/** So many fixed lines below the rows, each with a client's command and its outcome. Those that wait without a line are counted. */
+/** So many fixed lines, each with a client's command and its outcome. Those that wait without a line are counted. */
 export function ClientLines({ lines }: { readonly lines: number }) {
   const views = useShownCommands()
   const { from } = useContext(StepContext)

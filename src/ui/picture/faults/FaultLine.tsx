@@ -22,7 +22,7 @@ const maxChips = 3
 /** What a chip takes beside its text, in letters. */
 const chipMargin = 6
 
-/** The fixed line above the rows, with a chip for each fault. */
+/** A fixed line with a chip for each fault. */
 export function FaultLine({ faults, room, Chip, Summary, children }: FaultLineProps) {
   const length = faults.reduce((sum, fault) => sum + chipText(fault).length + chipMargin, 0)
   return (

@@ -95,7 +95,7 @@ function createReader(
         bands: bandsOf(branch.timeline, from, until),
         range: isWhole
           ? null
-          : `Only events ${from + 1} to ${until}. The timeline leads to others.`,
+          : `Only events ${from + 1} to ${until}. The time bar leads to others.`,
       }
     } catch (error) {
       recent = null

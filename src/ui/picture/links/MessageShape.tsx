@@ -4,19 +4,11 @@ import { usePicture, useTintOf } from '../../parts/picture-context'
 import type { Tag } from '../layout/ring-model'
 import { EntryCell } from '../logs/EntryCell'
 import styles from './Flights.module.css'
-import { envelopeOf, tagIn } from './tag'
+import { envelopeOf } from './tag'
 
-interface MessageShapeProps {
-  readonly message: Message
-  /** listed: for a narrow column. quiet: a dot. */
-  readonly form: 'listed' | 'quiet'
-}
-
-/** A message of our own cluster, outside the stage. */
-export function MessageShape({ message, form }: MessageShapeProps) {
-  const spec = usePicture()
-  const tag = form === 'quiet' ? null : tagIn(message, form, spec)
-  return <TaggedShape {...envelopeOf(message)} tag={tag} />
+/** A message of our own cluster as a dot, outside the stage. */
+export function MessageDot({ message }: { readonly message: Message }) {
+  return <TaggedShape {...envelopeOf(message)} tag={null} />
 }
 
 interface TaggedShapeProps {

@@ -16,13 +16,12 @@ export function envelopeOf(message: Message): Pick<RingFlight, 'term' | 'isReply
   return { term: termOf(message), isReply: message.type.endsWith('Response') }
 }
 
-/** named: with its name and term. brief: with what it carries. listed: the same, for a narrow column. */
-type Form = 'named' | 'brief' | 'listed'
+/** named: with its name and term. brief: with what it carries. */
+type Form = 'named' | 'brief'
 
 export function tagIn(message: Message, form: Form, spec: PictureSpec): Tag {
   const { parts } = spec
   const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
-  if (form === 'listed') return withOneCell(tag)
   const hasTerms = parts.has('terms') && (form === 'named' || isLesson(spec))
   return hasTerms ? withBothTerms(tag, termOf(message)) : tag
 }
@@ -46,12 +45,6 @@ export function sizeOfTag(tag: Tag, font: number, number?: number | null): Size 
 function withBothTerms(tag: Tag, term: number | null): Tag {
   if (tag.cells.every((cell) => cell.term === term)) return tag
   return { ...tag, title: tag.title || `term ${term}`, hasCellTerms: true }
-}
-
-/** Several entries are only counted. */
-function withOneCell(tag: Tag): Tag {
-  const count = tag.cells.length + tag.more
-  return count > 1 ? { ...tag, title: `${count} entries`, cells: [], more: 0 } : tag
 }
 
 /** A message with its name and its term, for a lesson that stands still. */

@@ -61,7 +61,7 @@ export function StageFrame(props: StageFrameProps) {
       aria-label="Servers"
     >
       {noteHeight > 0 && (
-        <div className={styles.note} style={{ lineHeight: `${noteHeight}px` }}>
+        <div className={styles.note} style={{ height: noteHeight }}>
           {note}
         </div>
       )}

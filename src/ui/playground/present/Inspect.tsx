@@ -8,7 +8,7 @@ import { Transport } from '../transport/Transport'
 import { Verdicts } from '../../picture/verdicts/Verdicts'
 import styles from './Inspect.module.css'
 
-/** What a slide leaves out: all verdicts, the events or the selection, and the timeline. */
+/** What a slide leaves out: all verdicts, the events or the selection, and the time bar. */
 export function Inspect() {
   const stores = useStores()
   const { run } = useRequest('notice')

@@ -15,8 +15,14 @@ import { StoryList } from '../story/StoryList'
 import { Panel, Selected, ShownServer, usePanelSelection } from './panel-parts'
 import styles from './Panels.module.css'
 
+interface PanelsProps {
+  readonly className: string | undefined
+  /** Whether it shows the title and the note of a link. */
+  readonly hasTitle: boolean
+}
+
 /** The pane below the table. A new selection brings its tab to the front, until the user chooses another tab. */
-export function Panels({ className }: { readonly className: string | undefined }) {
+export function Panels({ className, hasTitle }: PanelsProps) {
   const { cluster, viewStore } = useStores()
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
   const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
@@ -51,7 +57,7 @@ export function Panels({ className }: { readonly className: string | undefined }
           onChoose={choose}
         />
       </div>
-      <LinkTitle className={styles.linkTitle} />
+      {hasTitle && <LinkTitle className={styles.linkTitle} />}
       <TabPanel
         name="tab"
         chosen={front}

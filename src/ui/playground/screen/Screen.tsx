@@ -75,6 +75,7 @@ function Parts() {
       <main className={styles.main} style={variables} data-view={view}>
         <h1 className="vh">Raft playground</h1>
         <Summary />
+        {sheet !== null && !isPresenting && <LinkTitle className={styles.title} />}
         <StageBar isPresenting={isPresenting} sheet={sheet} />
         <div className={styles.stage} data-shown-view>
           <Region key={view} name="This view">
@@ -104,7 +105,7 @@ function Parts() {
         )}
         <div className={styles.dock} data-dock />
         {isPresenting && <PresentCorner />}
-        {hasPane && <Panels className={styles.panels} />}
+        {hasPane && <Panels className={styles.panels} hasTitle={sheet === null} />}
       </main>
     </div>
   )

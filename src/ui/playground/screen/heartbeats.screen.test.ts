@@ -21,7 +21,7 @@ const restMs = 2000
 const header = () => createElement(Header, { hasCluster: true, canPresent: true })
 const rows = () =>
   createElement(StepMarks, null, createElement(ShownCommands, null, createElement(Rows)))
-const panels = () => createElement(Panels, { className: undefined })
+const panels = () => createElement(Panels, { className: undefined, hasTitle: true })
 
 /** Stands for the panels of a server and a link, apart from their timers and counts of messages. */
 function SteadyPanel() {

@@ -110,10 +110,15 @@ describe('a phone', () => {
 
   it('shows a rule’s run first, and the mistake at a tap on its verdict', async () => {
     const { viewStore } = await open('sandbox', 390, 844)
-    navigate(viewStore, { page: 'link', kind: 'rule', link: '#/run?rule=commitOnlyOwnTerm' })
+    navigate(viewStore, {
+      page: 'link',
+      kind: 'rule',
+      link: '#/run?rule=commitOnlyOwnTerm&title=Mine',
+    })
     const verdict = page.getByRole('button', { name: '1 safety rule broken' })
     await patiently(() => expect(verdict.elements()).toHaveLength(1))
     await patiently(() => expect([serversInView(), wholeInView(logRows)]).toEqual([5, 5]))
+    await patiently(() => expect(wholeInView('[data-link-title]')).toBe(1))
     await verdict.click()
     await patiently(() => expect(wholeInView('[aria-label=Causes] [data-mistake=true] b')).toBe(1))
   })
@@ -178,9 +183,9 @@ describe('a phone', () => {
     await patiently(() => expect(serversInView()).toBe(5))
   })
 
-  it('closes the pane for another view', async () => {
+  it('opens the pane for an address that names it, and closes it for another view', async () => {
     const { viewStore } = await open('sandbox', 390, 844)
-    showPanel(viewStore, 'breakpoints')
+    navigate(viewStore, { page: 'debug', tab: 'breakpoints', link: null })
     await patiently(() => expect(wholeInView('[role=tab][aria-selected=true]')).toBe(1))
     viewStore.setState({ stage: 'history' })
     await patiently(() => expect(all('[role=tab]')).toEqual([]))

@@ -1,10 +1,11 @@
 import { useEffect } from 'react'
 
+import { panelOf } from '../../../playground/store/navigate'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { Route } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useMedia } from '../../parts/use-media'
+import { useIsSmallWindow } from '../../parts/use-media'
 
 export interface Sheet {
   readonly isOpen: boolean
@@ -18,14 +19,15 @@ export interface Sheet {
  */
 export function useSheet(): Sheet | null {
   const { viewStore } = useStores()
-  const isPhone = useMedia('(width < 37.5rem), (height < 31.25rem)')
+  const isPhone = useIsSmallWindow()
   const isOpen = useFrameStore(viewStore, (state) => state.isSheetOpen)
   useEffect(() => {
     viewStore.setState({ isSheetOpen: namesPanel(viewStore.getState().route) })
-    return viewStore.subscribe(({ stage, selection }, before) => {
+    return viewStore.subscribe(({ stage, selection, route }, before) => {
+      const isNewPanel = panelOf(route) !== panelOf(before.route) && namesPanel(route)
+      const isNewSelection = selection !== before.selection && needsPane(selection)
       if (stage !== before.stage) viewStore.setState({ isSheetOpen: false })
-      else if (selection !== before.selection && needsPane(selection))
-        viewStore.setState({ isSheetOpen: true })
+      else if (isNewPanel || isNewSelection) viewStore.setState({ isSheetOpen: true })
     })
   }, [viewStore])
   const toggle = () => viewStore.setState({ isSheetOpen: !isOpen })

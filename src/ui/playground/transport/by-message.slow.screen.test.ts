@@ -80,6 +80,13 @@ describe('moving by message', () => {
     await becomes(() => all('[data-field] > [data-changed=true]').length, 0)
   })
 
+  it('draws no dropped message as delivered', async () => {
+    await open(`${figure7}\ndrop AE S1>S7\ndeliver AE S1>S2`)
+    expect(await press('ArrowLeft')).toMatch(/dropped/u)
+    await becomes(() => all('td[aria-selected=true]').length, 0)
+    await becomes(() => attributesOf('[data-arrow][data-to=S7]', 'data-arrow'), [])
+  })
+
   it('stops at a command, its messages and a crash, and at no heartbeat', async () => {
     await open(
       `${idle}\nput A x=1 @S1\nsettle\nhb S1\nsettle\nhb S1\nsettle\ncrash S3\nhb S1\nsettle`,

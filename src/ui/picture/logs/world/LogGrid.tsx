@@ -22,8 +22,8 @@ export function LogGrid({ since, ...props }: LogGridProps) {
       <LogFoot grid={grid} words={world && selectionWords(world, selection)} />
     )
   const { subject } = useSubject()
-  const { taken = [], world } = useMessageStep()?.applied ?? {}
-  const compared = taken.flatMap(({ message }) => (world ? comparedEntries(message, world) : []))
+  const shown = useMessageStep()
+  const compared = shown === null ? [] : comparedEntries(shown)
   const followed = compared[0]?.index ?? (subject?.type === 'entry' ? subject.index : undefined)
   return <Logs {...props} before={since ?? beforeStep} {...{ followed, compared, foot }} />
 }

@@ -1,7 +1,5 @@
-import { lastIndex, type LogIndex, type ServerId } from '../../../../core/raft/index'
-import type { Message } from '../../../../core/server/messages'
-import { logOf } from '../../../../core/world/queries'
-import type { World } from '../../../../core/world/world'
+import type { LogIndex, ServerId } from '../../../../core/raft/index'
+import type { RecordedStep } from '../../../../core/world/recorded-step'
 
 interface ComparedEntry {
   readonly type: 'entry'
@@ -9,20 +7,47 @@ interface ComparedEntry {
   readonly index: LogIndex
 }
 
+type Decision = RecordedStep['applied']['decisions'][number]
+type Place = readonly [server: ServerId, index: LogIndex]
+
 /**
- * The two places that a message makes its receiver compare, the receiver's first: those at `prevLogIndex` (§5.3), or the
- * ends of two logs (§5.4.1). The start of a log has no cell, so it is left out.
+ * The places that a server has compared in this event, its own first: those at `prevLogIndex` (§5.3), or the ends of two
+ * logs (§5.4.1). The start of a log has no cell, so it is left out.
  */
-export function comparedEntries(message: Message, world: World): readonly ComparedEntry[] {
-  const entryAt = (server: ServerId, index: LogIndex): ComparedEntry[] =>
-    index > 0 ? [{ type: 'entry', server, index }] : []
-  if (message.type === 'AppendEntries')
-    return [message.to, message.from].flatMap((server) => entryAt(server, message.prevLogIndex))
-  if (message.type !== 'RequestVote' && message.type !== 'PreVote') return []
-  const voter = world.servers[message.to]
-  if (voter === undefined) return []
-  return [
-    ...entryAt(message.to, lastIndex(logOf(voter))),
-    ...entryAt(message.from, message.lastLogIndex),
-  ]
+export function comparedEntries({ record, applied }: RecordedStep): readonly ComparedEntry[] {
+  if (record.type !== 'step') return []
+  return applied.decisions
+    .flatMap((decision) => placesOf(decision, record.server))
+    .filter(([, index]) => index > 0)
+    .map(([server, index]) => ({ type: 'entry', server, index }))
+}
+
+function placesOf(decision: Decision, server: ServerId): readonly Place[] {
+  switch (decision.type) {
+    case 'appended':
+    case 'heartbeatAccepted':
+      return [
+        [server, decision.prevLogIndex],
+        [decision.from, decision.prevLogIndex],
+      ]
+    case 'appendRefused':
+      if (!('prevLogIndex' in decision.because)) return []
+      return [
+        [server, decision.because.prevLogIndex],
+        [decision.from, decision.because.prevLogIndex],
+      ]
+    case 'voteGranted':
+      return [
+        [server, decision.mine.index],
+        [decision.to, decision.theirs.index],
+      ]
+    case 'voteRefused':
+      if (decision.because.type !== 'logBehind') return []
+      return [
+        [server, decision.because.mine.index],
+        [decision.to, decision.because.theirs.index],
+      ]
+    default:
+      return []
+  }
 }

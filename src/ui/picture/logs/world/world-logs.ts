@@ -112,7 +112,9 @@ export function worldLogs(pictured: Pictured, room: Size): LogsModel {
     reference: view.reference,
     ghostIndexes: ghostIndexes(rows),
     notesTitle: notes.title,
-    valuesLengthIn: (length) => textLengths(world, length).valuesLength,
+    valuesLengthIn: (length) =>
+      // The table's values may fill two lines.
+      Math.min(length, textLengths(world, view.isLocal ? length : 2 * length).valuesLength),
   }
   return pictured.isBare === true ? withoutLogs(model) : model
 }

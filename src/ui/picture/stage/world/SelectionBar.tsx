@@ -18,7 +18,7 @@ import { usePerform } from '../../../actions/use-perform'
 import { useStores } from '../../../parts/stores'
 import { useDataStore } from '../../../parts/use-data-store'
 import { useFrameStore } from '../../../parts/use-frame-store'
-import { useMedia } from '../../../parts/use-media'
+import { useIsSmallWindow } from '../../../parts/use-media'
 import { pointAt } from '../../layout/lane'
 import { useStage } from '../../layout/stage-context'
 import type { StageLayout } from '../../layout/stage-layout'
@@ -59,7 +59,7 @@ function Buttons({ subject }: { readonly subject: Subject }) {
     logRestMs,
   )
   const name = subject.type === 'server' ? subject.server : 'this link'
-  const isSheet = useMedia('(width < 37.5rem), (height < 31.25rem)')
+  const isSheet = useIsSmallWindow()
   const place = placeBeside(subject, layout)
   const isNarrow = !isSheet && place.maxWidth < twoColumns[isOpen ? 'all' : 'first']
   const all = [...first, ...more]

@@ -16,7 +16,9 @@ export function StepMarks({ children }: { readonly children: ReactNode }) {
 
 export function useStoryStep(): Step {
   const from = useChangesFrom()
-  const delivered = useMessageStep()?.applied.taken
+  const shown = useMessageStep()
+  // A dropped message is taken out of the network too.
+  const delivered = shown?.record.type === 'discard' ? undefined : shown?.applied.taken
   const before = useWorldBefore() ?? null
   const { subject, isAtMoment } = useSubject()
   return useMemo(
