@@ -7,6 +7,7 @@ import styles from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { ChaosChart } from './ChaosChart'
 import { ChaosReport } from './ChaosReport'
 
 /** The button that starts and stops chaos, and the report while its branch is shown. */
@@ -26,6 +27,7 @@ export function ChaosPanel() {
       </div>
       <Problem text={problem} />
       {hasReport ? <ChaosReport report={report} /> : <p className={styles.say}>{offer.hint}</p>}
+      {hasReport && <ChaosChart samples={report.samples} faults={report.faults} />}
     </section>
   )
 }

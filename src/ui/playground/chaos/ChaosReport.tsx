@@ -17,13 +17,10 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import { sharedFrom, shownNow } from '../sharing/shared-from'
-import { addLane } from '../../controls/time/ExtraLanes'
 import styles from './Chaos.module.css'
-import { ChaosLane } from './ChaosLane'
 
 /** What chaos is doing, or its verdict. */
 export function ChaosReport({ report }: { readonly report: ChaosProgress | ChaosResult }) {
-  useChaosLane()
   const card = useRef<HTMLDivElement>(null)
   const verdict = 'verdict' in report ? report.verdict : null
   useEffect(() => {
@@ -43,7 +40,6 @@ export function ChaosSummary() {
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const isShown = report !== null && [shown, ''].includes(report.branch)
   const result = isShown && 'verdict' in report ? report : null
-  useChaosLane()
   useSpoken(result === null ? '' : spokenResult(result))
   if (!isShown) return null
   return (
@@ -60,11 +56,6 @@ export function ChaosSummary() {
       )}
     </p>
   )
-}
-
-/** A lane makes the time bar follow every event, so it is added only once there is a report. */
-function useChaosLane(): void {
-  useEffect(() => addLane('chaos', ChaosLane), [])
 }
 
 function spokenResult({ verdict, reason }: ChaosResult): string {

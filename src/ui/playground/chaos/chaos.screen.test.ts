@@ -1,4 +1,4 @@
-import { Fragment, createElement, type ComponentType } from 'react'
+import { createElement, type ComponentType } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
 import { s1 } from '../../../core/server/testing/servers'
@@ -12,7 +12,6 @@ import { spokenStore } from '../../../playground/store/spoken-store'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
 import { Screen } from '../screen/Screen'
-import { ChaosLane } from './ChaosLane'
 import { ChaosPanel } from './ChaosPanel'
 import { openChaosLink } from './start-chaos'
 
@@ -40,8 +39,7 @@ const measured = {
 
 /** Half a second of a cluster. The report about it is made up, because real chaos takes many seconds. */
 async function open(Part: ComponentType = ChaosPanel) {
-  const lane = createElement(ChaosLane, { view: { from: 0, to: 125, folds: [] }, width: 500 })
-  const only = createElement(Fragment, null, createElement(Part), lane)
+  const only = createElement(Part)
   const app = await openApp('#/sandbox', { header: plainHeader, only })
   await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 48; i++) await app.cluster.request({ type: 'step' })
@@ -77,7 +75,7 @@ describe('chaos', () => {
       'Waits while time is paused.',
       'Your own cluster is kept as it was.',
     ])
-    await cluster.goTo(3)
+    await cluster.goTo(30)
     await sees('Waits until you are back in the live run.')
     await cluster.backToPresent()
     clusterStore.setState({ world: sampleWorld() })
@@ -117,21 +115,23 @@ describe('chaos', () => {
     await becomes(() => cluster.state().moment?.event, 12)
   })
 
-  it('draws commits, latency and faults above the timeline', async () => {
+  it('draws commits, latency and faults on one axis of time', async () => {
     const { report, cluster } = await open()
     report(passed)
     await seesTexts('figcaption', ['up to 40 commits/s latency up to 20 ms'])
     expect(textsOf('figure text')).toEqual(['S1 crashes', 'cut'])
-    expect(attributesOf('figure g', 'transform')).toEqual(['translate(136 0)', 'translate(304 0)'])
-    expect(attributesOf('figure rect', 'width')).toEqual(['88', '80'])
+    expect(attributesOf('figure g', 'transform')).toEqual(['translate(225 0)', 'translate(675 0)'])
+    expect(attributesOf('figure rect', 'width')).toEqual(['225', '225'])
     expect(attributesOf('figure path', 'd')).toEqual([
-      'M36 52V17H223V52zM224 52V51H303V52zM304 52V34H383V52z',
+      'M0 52V17H449V52zM450 52V51H674V52zM675 52V34H899V52z',
     ])
-    expect(attributesOf('figure polyline', 'points')).toEqual(['136,34  344,17'])
+    expect(attributesOf('figure polyline', 'points')).toEqual(['225,34  787.5,17'])
     expect(all('figure line')).toEqual([])
     await cluster.goTo(3)
     await seesTexts('figcaption', ['40 commits/s latency 10 ms'])
-    expect(attributesOf('figure line', 'x1')).toEqual(['12'])
+    expect(attributesOf('figure line', 'x1')).toEqual([
+      `${(900 * ((cluster.state().moment?.world.at ?? 0) / 1000)) / 400}`,
+    ])
   })
 
   it('starts by its button and by a link, and says that a simulated cluster can’t run it', async () => {
