@@ -387,6 +387,6 @@ function countsWords(counts: Counts): StepWords {
   const isOnlyWrites = parts.length === 1 && writes > 0 && skipped === 0
   const sentence = isOnlyWrites
     ? `Under load, ${count(writes, 'write is', 'writes are')} committed.`
-    : `In short: ${listed(parts, 8)}.${skipped > 0 ? ` ${gap}` : ''}`
+    : `In this step: ${listed(parts, 8)}.${skipped > 0 ? ` ${gap}` : ''}`
   return { kind, title: capital(title), sentence }
 }

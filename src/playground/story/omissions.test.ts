@@ -60,7 +60,7 @@ describe('the end of a leader', () => {
       { type: 'link', which: { type: 'servers' }, rule },
       2500,
     ])
-    expect(sentences(story)).toContain('In short: 4 elections. Meanwhile, S1 has stepped down.')
+    expect(sentences(story)).toContain('In this step: 4 elections. Meanwhile, S1 has stepped down.')
   })
 
   it('does not repeat a lost election from before the heal', async () => {

@@ -407,7 +407,7 @@ describe('elections that fail', () => {
       The votes split, so term 2 has no winner. S1, S2, S3 and S5 ask for votes in term 3.
       S4 hears of term 2 from S2, and steps down.
       Terms 2 to 4 have no winner yet. Answers arrive too late, when their term is over. S2 asks for votes in term 5.
-      In short: 7 elections.
+      In this step: 7 elections.
       S5 times out and asks for votes in term 9. Term 9 is out of date, because term 10 has begun.
       Terms 2 to 10 have no winner yet. Answers arrive too late, when their term is over. S2 asks for votes in term 11.
       S3 and S5 time out and ask for votes in term 10. Term 10 is out of date, because term 11 has begun.

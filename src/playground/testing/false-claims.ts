@@ -468,7 +468,7 @@ const claims: readonly Claim[] = [
       }),
   ],
   [
-    /(?:Under load, |In short: )(\d+) writes? (?:is |are )?committed/u,
+    /(?:Under load, |In this step: )(\d+) writes? (?:is |are )?committed/u,
     (facts, n) =>
       decisionsOf(facts, 'applied').filter(({ kind }) => kind === 'write').length >= Number(n),
   ],

@@ -1,5 +1,6 @@
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { DebugState } from '../../../playground/debug/debugger'
+import { isMessageStop } from '../../../playground/debug/moves/message-stops'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep, Subject } from '../../../playground/story/story-step'
@@ -51,7 +52,9 @@ export function useMessageStep(): RecordedStep | null {
   const { isReplaying } = usePlayback()
   const { kind } = usePicture()
   const { past, latest } = useMainSteps(isByMessage && !isReplaying && kind === 'run')
-  return past ?? latest
+  const shown = past ?? latest
+  // A search that has found nothing ends at some heartbeat.
+  return shown !== null && isMessageStop(shown, null) ? shown : null
 }
 
 /** The event that led to the past moment, and to the paused present, not counting a write or a hash after it. */

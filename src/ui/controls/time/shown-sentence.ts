@@ -66,12 +66,18 @@ export function sentenceOf(
   const isPassing = isReplaying || playingTo !== null || isSearching
   const told = givesWayToEvents(step, grain) ? undefined : step
   const single = isPassing ? null : eventBetweenSteps(state, told, moment?.recent ?? lately)
-  if (single !== null) return { text: describeStep(single), event: single.event }
+  // The search pauses time, which is no news while the bar says that the servers run on.
+  const isOwnPause = work !== null && single?.record.type === 'speed'
+  if (single !== null && !isOwnPause) return { text: describeStep(single), event: single.event }
   const now = headlineOf(moment?.world ?? world).sentence
   const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)
   const isHeldByNext = work !== null && moment?.event === ranOn?.event
   if (isQuiet && (moment === null || isHeldByNext) && world?.perMille === 0) {
-    if (grain === 'message') return { text: `No new message to stop at. ${now}`, event: null }
+    if (grain === 'message')
+      return {
+        text: `No message to stop at: heartbeats that change nothing don’t count. ${now}`,
+        event: null,
+      }
     // The story tells only once that a server cannot win, however often it tries.
     const term = termAt(timeline, moment?.event ?? length)
     const quiet =

@@ -1,8 +1,5 @@
-import type { ReactNode } from 'react'
-
 import type { LineState, RuleBox, RuleLine } from '../../../core/explain/figure-2/rule-box'
 import { count } from '../../../core/explain/words'
-import { Icon } from '../../parts/Icon'
 import { Section } from '../../parts/Section'
 import styles from './WhySection.module.css'
 
@@ -95,7 +92,7 @@ function RuleRow({ line }: { readonly line: RuleLine }) {
         {text} {section !== null && <small className="fine-print">({section})</small>}
       </p>
       <p className={styles.evaluated}>
-        {signs[state]}
+        <b aria-hidden="true">{signs[state]}</b>
         <span className="vh">{words[state]}. </span>
         <span className={styles.value}>{evaluated ?? words[state]}</span>
       </p>
@@ -103,11 +100,12 @@ function RuleRow({ line }: { readonly line: RuleLine }) {
   )
 }
 
-const signs: Readonly<Record<LineState, ReactNode>> = {
-  true: <Icon name="ok" />,
-  false: <Icon name="bad" />,
-  done: <b aria-hidden="true">•</b>,
-  notReached: <b aria-hidden="true">–</b>,
+/** A tick or a cross would read as success or failure, but a rule that applies may well refuse. */
+const signs: Readonly<Record<LineState, string>> = {
+  true: '→',
+  false: '–',
+  done: '→',
+  notReached: '',
 }
 
 const words: Readonly<Record<LineState, string>> = {

@@ -76,6 +76,9 @@ describe('moving by message', () => {
     expect(await press('ArrowRight')).toMatch(/^S7 refuses S1’s entries: index 10/u)
     await becomes(() => attributesOf('td[aria-selected=true]', 'data-entry'), ['S1:10', 'S7:10'])
     await becomes(() => all('[data-arrow]').length, 1)
+    await seesTexts('[data-testid=log-readout]', [
+      'S7 11 entries, commit 0, ● matchIndex 0, ▲ nextIndex 11',
+    ])
     // The election has changed every term, but that was before this message.
     await becomes(() => all('[data-field] > [data-changed=true]').length, 0)
   })
@@ -143,6 +146,7 @@ describe('moving by message', () => {
   it('says so if only heartbeats follow', async () => {
     await open(idle)
     select(app.viewStore, { type: 'server', server: s2 })
-    expect(await press('ArrowRight')).toMatch(/^No new message to stop at\. S1 leads/u)
+    expect(await press('ArrowRight')).toMatch(/^No message to stop at: .* S1 leads/u)
+    await becomes(() => all('[data-arrow]').length, 0)
   })
 })

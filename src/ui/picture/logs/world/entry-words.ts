@@ -8,6 +8,7 @@ import {
   cellOf,
   disksOf,
   logsView,
+  markedLeader,
   progressText,
   rowView,
   storedOn,
@@ -75,9 +76,12 @@ export function selectionWords(
     const text = `${term === null ? '' : `term ${term}, `}${command}, ${fate}${copies}`
     return { name: `${server}, index ${selection.index}`, text }
   }
-  const row = rowView(world, server)
-  const text = `${count(lastIndex(row.log), 'entry', 'entries')}, ${progressText(row)}`
-  return { name: server, text }
+  const row = rowView(world, server, markedLeader(world, 'followed', server))
+  const words = [`${count(lastIndex(row.log), 'entry', 'entries')}, ${progressText(row)}`]
+  // This line takes the place of the legend, so it names the row's marks.
+  if (row.matchIndex !== null)
+    words.push(`● matchIndex ${row.matchIndex}, ▲ nextIndex ${row.nextIndex}`)
+  return { name: server, text: words.join(', ') }
 }
 
 /** `snapshot through 120, term 3`. */

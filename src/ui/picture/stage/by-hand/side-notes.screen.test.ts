@@ -19,6 +19,11 @@ it.each([
     notes: ['No side can commit'],
   },
   {
+    why: 'the majority too, if one of it has crashed',
+    lines: [five, 'part S1,S2|S3,S4,S5', 'crash S4'],
+    notes: ['No side can commit'],
+  },
+  {
     why: 'each of two small sides',
     lines: [five, 'part S1|S2|S3,S4,S5'],
     notes: ['S1 | S2 can’t commit'],

@@ -10,7 +10,7 @@ export interface StuckSide {
   readonly share: string | null
 }
 
-/** The sides that have no quorum, even with all their servers running. */
+/** The sides that have no quorum of running servers. */
 export function stuckSides(world: World, sides: readonly Side[]): readonly StuckSide[] {
   const halves = halvesOf(membersOf(world).configuration)
   return sides
@@ -40,7 +40,8 @@ function mayCommit(world: World, side: Side): boolean {
     const { index, configuration } = placedOf(slot)
     // A leader that removes itself leads until that is committed.
     const mayLead = isVoter(configuration, id) || slot.server?.raft.role.type === 'leader'
-    const isCounted = (voter: ServerId) => side.includes(voter)
+    const isCounted = (voter: ServerId) =>
+      side.includes(voter) && world.servers[voter]?.status === 'up'
     return (
       mayLead &&
       index >= oldestIndex &&

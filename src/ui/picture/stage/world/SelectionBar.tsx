@@ -152,6 +152,7 @@ function placeBeside(subject: Subject, layout: StageLayout): CSSProperties & { m
 const firstActions = [
   'crashOrRestart',
   'cutOffOrReconnect',
+  'changeSide',
   'put',
   'get',
   'getLocal',
@@ -159,7 +160,6 @@ const firstActions = [
 ] as const
 const moreActions = [
   'freezeOrThaw',
-  'changeSide',
   'makeLeader',
   'transfer',
   'compact',

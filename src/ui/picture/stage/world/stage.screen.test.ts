@@ -231,6 +231,7 @@ describe('the stage', () => {
     await seesTexts(offered, [
       'Crash',
       'Reconnect',
+      'Move to the other side',
       'Put here',
       'Get here',
       'Get from memory',
