@@ -13,6 +13,7 @@ import { ClientLines } from '../commands/ClientLines'
 import { useShownCommands } from '../commands/ShownCommands'
 import type { FaultChips } from '../faults/FaultLine'
 import { StepContext } from '../layout/stage-context'
+import { logRestMs } from '../logs/log-view'
 import type { Grid } from '../logs/use-grid'
 import type { RowParts } from '../logs/world/Logs'
 import { serverWords } from '../stage/world/server-words'
@@ -69,12 +70,20 @@ export function useRowWords(): RowParts['words'] {
   const spec = usePicture()
   const step = useContext(StepContext)
   useFrameStore(windowsStore, ({ servers }) => servers)
-  return useDataStore(clusterStore, ({ world, lost }) =>
-    Object.fromEntries(
-      serversOf(world).flatMap((id) =>
-        world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
+  // While time runs, the words are drawn as often as the logs.
+  const isRunning = useFrameStore(
+    clusterStore,
+    ({ world, present }) => present === null && world?.perMille !== 0,
+  )
+  return useDataStore(
+    clusterStore,
+    ({ world, lost }) =>
+      Object.fromEntries(
+        serversOf(world).flatMap((id) =>
+          world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
+        ),
       ),
-    ),
+    isRunning ? logRestMs : 0,
   )
 }
 

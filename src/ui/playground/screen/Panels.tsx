@@ -45,7 +45,7 @@ export function Panels({ className, hasTitle }: PanelsProps) {
     else showPanel(viewStore, tab)
   }
   return (
-    <aside className={`${className} ${styles.panels}`} aria-label="Panels">
+    <aside className={`${className} ${styles.panels}`} aria-label="Panels" data-card={hasCard}>
       <h2 className="vh">The story and the panels</h2>
       <div ref={tabs} className={styles.bar}>
         <Tabs
@@ -64,7 +64,6 @@ export function Panels({ className, hasTitle }: PanelsProps) {
         className={styles.body}
         data-tab={front}
         data-beside={front !== 'story' || inFront !== null}
-        data-card={hasCard}
       >
         {front === 'story' && <Story />}
         <Content tab={front} selection={inFront} />

@@ -103,9 +103,9 @@ function Parts() {
             </Region>
           </div>
         )}
-        <div className={styles.dock} data-dock />
         {isPresenting && <PresentCorner />}
         {hasPane && <Panels className={styles.panels} hasTitle={sheet === null} />}
+        <div className={styles.dock} data-dock />
       </main>
     </div>
   )
