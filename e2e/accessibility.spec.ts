@@ -21,6 +21,7 @@ test('axe finds nothing in light and dark, and one voice speaks', async ({ raft,
 
   await raft.pause()
   await view.server(leader.id).click()
+  await view.button('Details').click()
   await expect(view.text('currentTerm').first()).toBeVisible()
   for (const { name, viewport } of sizes.toReversed())
     await test.step(`paused with a selection, on a ${name}`, async () => {
@@ -57,6 +58,7 @@ test.describe('a phone', () => {
   }) => {
     await raft.open({ speed: 0 })
     await raft.setOptions({ preVote: false, sticky: false, checkQuorum: false })
+    await view.button('Details').click()
     await byHand.open()
     await debug.fire('S2')
     await debug.fire('S5')
@@ -64,6 +66,8 @@ test.describe('a phone', () => {
     await expect(view.roles('candidate')).toHaveCount(2)
     await expect(byHand.row(/RequestVote/u).first()).toBeVisible()
 
+    expect(await view.smallTargets(44)).toEqual([])
+    await view.button('Hide details').click()
     expect(await view.cutOffWords()).toEqual([])
     expect(await view.smallTargets(44)).toEqual([])
     await view.expectNoScroll()

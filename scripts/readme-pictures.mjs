@@ -131,7 +131,7 @@ async function demo(page) {
   const leaders = 'raft.state().servers.filter(({ role }) => role === "leader").map(({ id }) => id)'
   const old = String(await page.evaluate(`${leaders}[0]`))
   await send('put x=1')
-  await filmUntil(/put x=1 .* committed/)
+  await filmUntil(/done, index 3/)
   await partition('Cut off the leader with a minority')
   await filmUntil(new RegExp(`(?!${old})S\\d wins term`))
   // The film begins with the two leaders, because a reader who has turned animation off sees only its first frame.
