@@ -183,6 +183,18 @@ describe('a phone', () => {
     await patiently(() => expect(serversInView()).toBe(5))
   })
 
+  it('keeps the table while a message is chosen under Step', async () => {
+    const { cluster, viewStore } = await open('sandbox', 390, 844)
+    await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    showPanel(viewStore, 'next')
+    await page
+      .getByRole('list', { name: 'Next events' })
+      .getByRole('button', { name: /to S3/u })
+      .click()
+    await patiently(() => expect(all('[data-dock] > *')).toHaveLength(1))
+    expect(wholeInView(logRows)).toBe(5)
+  })
+
   it('opens the pane for an address that names it, and closes it for another view', async () => {
     const { viewStore } = await open('sandbox', 390, 844)
     navigate(viewStore, { page: 'debug', tab: 'breakpoints', link: null })
