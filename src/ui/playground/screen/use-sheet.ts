@@ -30,7 +30,7 @@ export function useSheet(): Sheet | null {
       else if (isNewPanel || isNewSelection) viewStore.setState({ isSheetOpen: true })
     })
   }, [viewStore])
-  const toggle = () => viewStore.setState({ isSheetOpen: !isOpen })
+  const toggle = () => viewStore.setState(({ isSheetOpen }) => ({ isSheetOpen: !isSheetOpen }))
   return isPhone ? { isOpen, toggle } : null
 }
 
