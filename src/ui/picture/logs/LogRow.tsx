@@ -23,12 +23,10 @@ interface LogRowProps {
   readonly selected: readonly ('row' | number | null)[]
   /** Stands in the place of the log, while no server has an entry. */
   readonly role?: ReactNode
+  readonly isBusy: boolean
 }
 
-/**
- * One server's log. The order of the rows never changes. The key of a cell is its place, not its index: while the
- * logs move on, changing a cell costs less than replacing it.
- */
+/** One server's log. The order of the rows never changes. */
 export function LogRow(props: LogRowProps) {
   const { row, grid, selected } = props
   const { id } = row
@@ -100,12 +98,18 @@ export function LogRow(props: LogRowProps) {
   )
 }
 
+/**
+ * A step shifts a long log by a column or two, and then the other cells stay as they are. Under load, all columns are new
+ * in each drawing, and changing the cell in a place costs less than replacing it.
+ */
 function Cells(props: LogRowProps) {
-  const { row } = props
+  const { row, isBusy } = props
   return row.pieces.map((piece, i) => {
     const before = row.pieces[i - 1]
-    if (piece.type !== 'fold' && piece.type !== 'more' && piece.type !== 'gap')
-      return <LogCell key={piece.place} {...cellProps(props, piece, before)} />
+    if (piece.type !== 'fold' && piece.type !== 'more' && piece.type !== 'gap') {
+      const key = isBusy || piece.type === 'snapshot' ? piece.place : `index ${piece.first}`
+      return <LogCell key={key} {...cellProps(props, piece, before)} />
+    }
     // It has the marks of the indexes that it stands for.
     const last = (row.pieces[i + 1]?.first ?? Infinity) - 1
     const marks = <RowMarks {...marksIn(row, (before?.last ?? 0) + 1, last)} />

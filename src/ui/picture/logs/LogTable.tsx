@@ -30,6 +30,8 @@ interface TableProps {
   readonly onKey?: ((event: KeyboardEvent, grid: Grid) => void) | undefined
   /** Draws a server's role in the place of its log. Then the model has no columns. */
   readonly roleOf?: ((id: string) => ReactNode) | undefined
+  /** Whether the logs change faster than they are drawn. */
+  readonly isBusy?: boolean
 }
 
 interface LogTableProps extends TableProps, ComponentProps<'section'> {
@@ -55,6 +57,7 @@ export function LogTable({
   marked,
   onPick,
   onKey,
+  isBusy = false,
   ...attributes
 }: LogTableProps) {
   const { box, scroller, grid } = useGrid(modelIn)
@@ -69,6 +72,7 @@ export function LogTable({
         minHeight: model.isSlide ? undefined : rem(leastHeight(model.content)),
       }}
       data-size={model.isSlide ? 'slide' : 'table'}
+      data-busy={isBusy}
       data-form={layout.form}
       data-compact={layout.isCompact}
       data-low={layout.rowHeight < lowRowHeight}
@@ -85,7 +89,7 @@ export function LogTable({
       >
         {/* A table that is wider than its box needs that room too, or its names would scroll out. */}
         <div style={{ width: `calc(max(100%, ${rem(grid.width)}) + ${scroll.overflow}px)` }}>
-          <Table {...{ grid, selection, marked, onPick, onKey, roleOf }} />
+          <Table {...{ grid, selection, marked, onPick, onKey, roleOf, isBusy }} />
         </div>
       </div>
       {below?.(grid)}
@@ -101,6 +105,7 @@ function Table({
   onPick,
   onKey,
   roleOf,
+  isBusy = false,
 }: TableProps & { readonly grid: Grid }) {
   const show = useEffectEvent(grid.show)
   useEffect(() => {
@@ -142,6 +147,7 @@ function Table({
             key={row.id}
             grid={grid}
             row={row}
+            isBusy={isBusy}
             role={roleOf?.(row.id)}
             selected={[selection, ...marked].map((each) => selectedIn(each, row.id))}
           />

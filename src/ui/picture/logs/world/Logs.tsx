@@ -81,7 +81,7 @@ export function Logs(props: LogsProps) {
       marked={[...marked, ...compared]}
       onPick={(picked) => select(viewStore, picked)}
       onKey={useGridKeys(view)}
-      data-busy={isBusy}
+      isBusy={isBusy}
       data-loading={before === undefined}
     />
   )
