@@ -85,6 +85,22 @@ it('says that running on found nothing, until a single event is asked for', asyn
   expect(caption()).toContain('(§5.')
 })
 
+it('does not say that time is paused while it runs on from its own pause', async () => {
+  await captions('next', 60)
+  await stores.cluster.move('previous')
+  const state = stores.debugStore.getState()
+  const { moment } = state
+  const last = moment?.recent.at(-1)
+  if (moment === null || last === undefined) return expect.unreachable()
+  const pause = { ...last, record: { type: 'speed', at: moment.world.at, perMille: 0 } } as const
+  const told = (work: typeof state.work) => {
+    const held = { ...state, work, moment: { ...moment, recent: [pause] } }
+    return sentenceOf(held, stores.clusterStore.getState(), false, 'message').text
+  }
+  expect(told(null)).toContain('Time is paused')
+  expect(told({ what: 'Running on', done: 0, of: null })).toBe(story().at(-1)?.sentence)
+})
+
 function put(value: string): void {
   void stores.cluster.request({ type: 'put', key: 'x', value, server: s1, mode: null, as: null })
 }
