@@ -91,8 +91,8 @@ it('a rule’s run shows its logs, and its verdict the mistake', async () => {
 })
 
 describe('a phone', () => {
-  it('gives the ring two fifths of the first page', async () => {
-    await open('intro', 390, 844)
+  it.each(['intro', 'sandbox'] as const)('gives the ring two fifths of the %s', async (name) => {
+    await open(name, 390, 844)
     expect(stageBox()[3]).toBeGreaterThanOrEqual(0.4 * 844)
   })
 
@@ -183,6 +183,13 @@ describe('a phone', () => {
     await patiently(() => expect(serversInView()).toBe(5))
   })
 
+  it('shows five rows of the story in the pane', async () => {
+    const stores = await open('sandbox', 390, 844)
+    await page.getByRole('button', { name: 'Details' }).click()
+    await crashOften(stores)
+    await patiently(() => expect(wholeInView(storyRows)).toBeGreaterThanOrEqual(5))
+  })
+
   it('keeps the table while a message is chosen under Step', async () => {
     const { cluster, viewStore } = await open('sandbox', 390, 844)
     await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
@@ -225,6 +232,7 @@ describe('the layout of the screen', () => {
     [768, 1024],
     [640, 900],
     [844, 390],
+    [390, 844],
   ])('has the ring where the first page has it, at %i×%i', async (width, height) => {
     const { viewStore } = await open('intro', width, height)
     const first = stageBox()
