@@ -58,6 +58,11 @@ export interface ViewState {
   readonly comparedAtEnds: readonly string[]
   /** The branch whose name the user is typing. */
   readonly renamedBranch: string | null
+  /** The board that the user is editing, as text. Null while the editor is closed. */
+  readonly boardText: string | null
+  /** Whether *Who can win?* and *What is safe?* are switched on. */
+  readonly showsWinners: boolean
+  readonly showsFates: boolean
   /** What Back and Next move by. */
   readonly grain: Grain
   /** The id of the field that takes the focus as soon as it is drawn. */
@@ -95,6 +100,9 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     compared: null,
     comparedAtEnds: [],
     renamedBranch: null,
+    boardText: null,
+    showsWinners: false,
+    showsFates: false,
     grain: 'step',
     wantedField: null,
     moved: {},

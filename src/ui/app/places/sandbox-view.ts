@@ -31,11 +31,16 @@ const nothingSelected = {
   compared: null,
   comparedAtEnds: [],
   renamedBranch: null,
+  boardText: null,
+  showsWinners: false,
+  showsFates: false,
 } as const satisfies Partial<ViewState>
 
 function viewOfRun(view: ViewState): ViewOfRun {
   const { selection, selectionBehind, selectionWithoutMenu, stage, compared } = view
   const { comparedAtEnds, renamedBranch, grain, moved } = view
   const selected = { selection, selectionBehind, selectionWithoutMenu, renamedBranch }
-  return { ...selected, stage, compared, comparedAtEnds, grain, moved }
+  const { boardText, showsWinners, showsFates } = view
+  const board = { boardText, showsWinners, showsFates }
+  return { ...selected, ...board, stage, compared, comparedAtEnds, grain, moved }
 }
