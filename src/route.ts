@@ -464,6 +464,7 @@ const linkPaths = {
   run: '#/run',
   scenario: '#/scenario',
   chaos: '#/chaos',
+  board: '#/board',
   solution: '#/learn/solution',
 } as const
 

@@ -113,6 +113,8 @@ interface Stored {
 /** The no-op that a new leader appends so that entries of earlier terms can commit (§8). */
 export interface NoopEntry extends Stored {
   readonly type: 'noop'
+  /** Set if no leader made it: it was declared with a term alone, as in Figure 7. Raft never reads this. */
+  readonly isBare?: true
 }
 
 /** A command for the state machine, as text. Raft never reads it. */
@@ -128,6 +130,11 @@ export interface ConfigurationEntry extends Stored {
 }
 
 export type Entry = NoopEntry | CommandEntry | ConfigurationEntry
+
+/** Whether an entry only stands for its term, and so must not be called a no-op. */
+export function isBare(entry: Entry): boolean {
+  return entry.type === 'noop' && entry.isBare === true
+}
 
 /** The approximate size of an entry in bytes, for windows and limits. Cheap to compute. */
 export function entryBytes(entry: Entry): number {

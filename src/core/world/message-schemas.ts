@@ -36,7 +36,7 @@ export const configurationSchema = (object: ObjectSchema) =>
 export const entrySchema = (object: ObjectSchema) =>
   v.variant('type', [
     object({ type: v.literal('command'), term: count, command: text }),
-    object({ type: v.literal('noop'), term: count }),
+    object({ type: v.literal('noop'), term: count, isBare: v.exactOptional(v.literal(true)) }),
     object({
       type: v.literal('configuration'),
       term: count,

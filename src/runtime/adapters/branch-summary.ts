@@ -13,6 +13,7 @@ const beginning = v.object({
     'lesson',
     'copy',
     'replay',
+    'board',
   ]),
   /** In milliseconds since 1970. */
   at: v.number(),

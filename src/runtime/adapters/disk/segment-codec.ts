@@ -2,6 +2,7 @@ import { unreachable } from '../../../core/lib/assert'
 import { crc32 } from '../../../core/lib/crc32'
 import {
   chunksOf,
+  isBare,
   logIndex,
   serverId,
   snapshotOf,
@@ -210,10 +211,10 @@ function open(bytes: Uint8Array, kind: number): { reader: ByteReader; writtenIn:
   return { reader: createByteReader(content.subarray(from)), writtenIn }
 }
 
-const entryTypes = { noop: 0, command: 1, configuration: 2 }
+const entryTypes = { noop: 0, command: 1, configuration: 2, bare: 3 }
 
 function writeEntry(writer: ByteWriter, entry: Entry): void {
-  writer.byte(entryTypes[entry.type])
+  writer.byte(entryTypes[isBare(entry) ? 'bare' : entry.type])
   writer.integer(entry.term)
   switch (entry.type) {
     case 'noop':
@@ -231,6 +232,7 @@ function readEntry(reader: ByteReader): Entry {
   const type = reader.byte()
   const entryTerm = term(reader.integer())
   if (type === entryTypes.noop) return { type: 'noop', term: entryTerm }
+  if (type === entryTypes.bare) return { type: 'noop', term: entryTerm, isBare: true }
   if (type === entryTypes.command) {
     return { type: 'command', term: entryTerm, command: reader.text() }
   }

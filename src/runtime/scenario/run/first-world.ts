@@ -81,7 +81,9 @@ export function firstWorld(scenario: Scenario, options: ScenarioOptions): World 
   })
 }
 
-function pageClientWithSession({ run, servers, spares, seed, links }: RunHeader): World['clients'] {
+/** The page's client, which needs no entry to register. The servers' stores must have its session. */
+export function pageClientWithSession(header: RunHeader): World['clients'] {
+  const { run, servers, spares, seed, links } = header
   const id = clientId(`C1.${run}`)
   const client = newClient({
     id,
@@ -138,8 +140,20 @@ function slotOf(
     log: logAfter(lastIndex, lastTerm, entries.slice(initial.snapshot)),
     snapshot: snapshotOf(lastIndex, lastTerm, configurationOf(voters), encodeStore(applied)),
   }
+  const slot = slotWithDisk(header, id, voters, disk, initial.down)
+  return slot.server === null ? slot : { ...slot, server: committed(slot.server, initial) }
+}
+
+/** A server that has just started from this disk, or has crashed with it. */
+export function slotWithDisk(
+  header: RunHeader,
+  id: ServerId,
+  voters: readonly ServerId[],
+  disk: Disk,
+  isDown: boolean,
+): ServerSlot {
   const slot: ServerSlot = { ...newSlot(id, voters), incarnation: 1, disk }
-  if (initial.down) return { ...slot, status: 'down' }
+  if (isDown) return { ...slot, status: 'down' }
   const { options, rules } = header
   const booted = bootServer({
     id,
@@ -152,7 +166,12 @@ function slotOf(
     seed: header.seed,
     links: header.links.version,
   })
-  return { ...slot, status: 'up', server: committed(booted, initial) }
+  return { ...slot, status: 'up', server: booted }
+}
+
+/** An entry that stands only for its term, as in the paper's figures. */
+export function bareEntry(n: number): Entry {
+  return { type: 'noop', term: term(n), isBare: true }
 }
 
 /** Entries without a command are equal if their index and term are. */

@@ -40,6 +40,7 @@ const beginningSentences: Readonly<Record<Beginning['type'], string>> = {
   stored: 'Stored at an earlier visit.',
   chaos: 'A run of chaos, with random faults.',
   lesson: 'Began with the lesson’s servers.',
+  board: 'Began with edited logs.',
   copy: 'A copy of a “what if”.',
 }
 

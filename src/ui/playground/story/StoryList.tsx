@@ -103,11 +103,12 @@ function Steps({ end }: { readonly end: ReactNode }) {
 function prefaceOf(state: DebugState): string | null {
   const { earliest, timeline } = shownBranch(state)
   const first = lineOf(state.branches, state.shown).at(-1)?.branch
-  const { origin, preface = null } = state.branches.find(({ id }) => id === first) ?? {}
+  const { origin, beginning, preface } = state.branches.find(({ id }) => id === first) ?? {}
+  const edited = beginning?.type === 'board' ? 'This run began with edited logs.' : null
   const isOwn = origin === 'stored' || origin === 'disks' || storyOf(timeline).length === 0
   return earliest > 0 && isOwn
     ? `The story before event ${grouped(earliest)} is no longer stored.`
-    : preface
+    : (preface ?? edited)
 }
 
 /** In the run of a test: the lines of the test that began between two steps. */
