@@ -26,6 +26,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'core/world': model,
   'core/explain': model,
   'core/invariants': model,
+  'core/outlook': model,
   judge: ['core'],
   // It judges other people's Rafts, so it must not share code with ours.
   'judge/traces': ['core/lib'],
@@ -46,6 +47,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'playground/demos': [...engine, 'playground/story', 'playground/debug'],
   'playground/sharing': [...engine, 'playground/story', 'playground/debug', 'playground/demos'],
   'playground/chaos': [...engine, 'playground/debug', 'playground/sharing'],
+  'playground/outlook': [...engine, 'playground/debug'],
   'playground/testing': [...engine, 'playground'],
   'playground/store': [...engine, ...debugging],
   'playground/api': [...engine, 'playground'],

@@ -55,8 +55,8 @@ export function newExecution(first: World, watch: Execution['watch']): Execution
 
 /** Pauses time, repairs links and thaws servers, since from here on the schedule alone decides what is late or lost. */
 export function takeControl(execution: Execution): void {
-  const { at, perMille, links, servers } = execution.world
-  if (perMille !== 0) fold(execution, { type: 'speed', perMille: 0, at })
+  pause(execution)
+  const { at, links, servers } = execution.world
   if (links !== defaultLinks)
     fold(execution, { type: 'links', links: { ...defaultLinks, version: links.version + 1 }, at })
   for (const slot of Object.values(servers)) {
@@ -65,6 +65,16 @@ export function takeControl(execution: Execution): void {
     else if (slot.server?.failure != null) crash(execution, slot)
     else announceSettings(execution, slot.id)
   }
+}
+
+export function pause(execution: Execution): void {
+  const { at, perMille } = execution.world
+  if (perMille !== 0) fold(execution, { type: 'speed', perMille: 0, at })
+}
+
+/** Lets time pass without firing a timer. */
+export function advanceTo(execution: Execution, at: Micros): void {
+  if (at > execution.world.at) fold(execution, { type: 'advance', at })
 }
 
 /** Carries out a move, as far as it is possible. Throws if `step` does. */

@@ -1,0 +1,223 @@
+import { logIndex, term as termOf } from '../raft/index'
+import type {
+  AppendEntries,
+  InstallSnapshot,
+  Position,
+  RaftNode,
+  ServerId,
+  Term,
+} from '../raft/index'
+import type { MessageId } from '../server/messages'
+import { flightsOf } from '../world/flight'
+import type { World } from '../world/world'
+import type { Electorate } from './electorate'
+import {
+  afterOneEntry,
+  compareTips,
+  continued,
+  holds,
+  through,
+  tipOf,
+  withEntryOf,
+  type Path,
+} from './path'
+import type { PlanStep } from './plan-step'
+import type { Present, Version } from './present'
+
+/** A state that a server can reach before any new election begins. */
+export interface Prospect extends Pick<Version, 'server' | 'term' | 'vote' | 'path'> {
+  /** The way there, each step with the term in which it happens. Null if it may be possible, but has no plan. */
+  readonly steps: readonly TimedStep[] | null
+}
+
+export type TimedStep = PlanStep & { readonly term: number }
+
+interface Delivery {
+  readonly id: MessageId
+  readonly message: AppendEntries | InstallSnapshot
+  /** The screen shows a stray as lost, so no plan uses it, although it may still arrive. */
+  readonly isStray: boolean
+}
+
+/**
+ * What today's leaders, candidates, messages and unfinished writes can make of each log. A server's term only grows,
+ * so the terms are taken in order. Of the logs that one term can give a server, only the shortest and the longest are
+ * kept: no other can vote for more candidates, or win with other entries. The first prospect of a server is its
+ * state of today.
+ */
+export function prospectsOf(
+  world: World,
+  present: Present,
+  electorate: Electorate,
+): readonly Prospect[] {
+  const deliveries = flightsOf(world).flatMap(({ id, message, isStray }): Delivery[] => {
+    const hasEntries = message.type === 'AppendEntries' && message.entries.length > 0
+    return hasEntries || message.type === 'InstallSnapshot' ? [{ id, message, isStray }] : []
+  })
+  const contenders = Object.values(world.servers)
+    .flatMap(({ server }) => (server === null ? [] : [server.raft]))
+    .filter(({ role }) => role.type === 'leader' || role.type === 'candidate')
+  const terms = new Set([
+    ...deliveries.map(({ message }) => message.term),
+    ...contenders.map(({ currentTerm }) => currentTerm),
+  ])
+  let prospects = present.versions.map((version) => firstProspect(world, version))
+  for (const term of [...terms].sort((a, b) => a - b)) {
+    const inTerm = deliveries.filter(({ message }) => message.term === term)
+    const open = prospects.filter((prospect) => prospect.term <= term)
+    const led = contenders
+      .filter(({ currentTerm }) => currentTerm === term)
+      .filter((node) => node.role.type === 'leader' || mayWin(world, node, open, electorate))
+      .flatMap((node) => ledBy(node, open))
+    const delivered = open.flatMap((prospect) => afterMessages(prospect, inTerm, present))
+    prospects = distinct([...prospects, ...delivered, ...led])
+  }
+  return prospects
+}
+
+function firstProspect(world: World, { server, place, term, vote, path }: Version): Prospect {
+  const slot = world.servers[server]
+  const state = { server, term, vote, path }
+  if (place === 'write') {
+    const steps = [{ type: 'findWrite', server, term: -1 }] as const
+    return { ...state, steps: slot?.fault === null ? steps : null }
+  }
+  const isCrashNeeded = place === 'disk' && slot?.server !== null
+  return { ...state, steps: isCrashNeeded ? [{ type: 'loseWrite', server, term: -1 }] : [] }
+}
+
+/** Whether a candidate's votes, with those in flight and those that it can still get, are enough. */
+function mayWin(
+  world: World,
+  { id, role, currentTerm }: RaftNode,
+  open: readonly Prospect[],
+  { voters, needed }: Electorate,
+): boolean {
+  const own = open.find(({ server }) => server === id)?.path ?? []
+  const isInFlight = (voter: ServerId) =>
+    flightsOf(world).some(
+      ({ message }) =>
+        message.type === 'RequestVoteResponse' &&
+        message.voteGranted &&
+        message.term === currentTerm &&
+        message.from === voter &&
+        message.to === id,
+    )
+  const mayGrant = ({ term, vote, path }: Prospect) =>
+    (term < currentTerm || vote === null || vote === id) && compareTips(path, own) <= 0
+  const grants = voters.filter(
+    (voter) =>
+      (role.type === 'candidate' && role.votes[voter] === true) ||
+      open.some((prospect) => prospect.server === voter && mayGrant(prospect)) ||
+      isInFlight(voter),
+  )
+  return grants.length >= needed
+}
+
+/**
+ * The logs that a leader can give itself and others. A candidate's have no plan: it can nearly always do the same
+ * after a new election.
+ */
+function ledBy({ id, role, currentTerm: term }: RaftNode, open: readonly Prospect[]): Prospect[] {
+  const own = open.find(({ server }) => server === id)
+  if (own === undefined) return []
+  const planned = (steps: readonly PlanStep[]) => (role.type === 'leader' ? steps : null)
+  const followers = open
+    .filter(({ server, path }) => server !== id && !holds(path, tipOf(own.path)))
+    .flatMap((follower) =>
+      [afterOneEntry(follower.path, own.path), own.path].map((path) => {
+        const { server } = follower
+        const step = { type: 'replicate', server, leader: id, index: tipOf(path).index } as const
+        return moved(follower, term, path, planned([step]))
+      }),
+    )
+  if (tipOf(own.path).term === term) return followers
+  const longer = withEntryOf(own.path, term)
+  // A follower with more entries than the leader loses them only to a new entry.
+  const cut = open
+    .filter(({ server, path }) => server !== id && holds(path, tipOf(own.path)))
+    .map((follower) => moved(follower, term, longer, null))
+  return [...followers, moved(own, term, longer, planned([{ type: 'append', server: id }])), ...cut]
+}
+
+/** The shortest and the longest log that the messages of one term can give a server. */
+function afterMessages(
+  start: Prospect,
+  deliveries: readonly Delivery[],
+  present: Present,
+): Prospect[] {
+  const own = deliveries
+    .filter(({ message }) => message.to === start.server)
+    .sort((a, b) => previousOf(a.message).index - previousOf(b.message).index)
+  const [shortest] = own
+    .flatMap((delivery) => afterMessage(start, delivery, present) ?? [])
+    .sort((a, b) => compareTips(a.path, b.path))
+  if (shortest === undefined) return []
+  return [shortest, own.reduce((last, each) => afterMessage(last, each, present) ?? last, start)]
+}
+
+/** Null if the message is refused, or changes nothing. */
+function afterMessage(
+  before: Prospect,
+  { id, message, isStray }: Delivery,
+  { compacted }: Present,
+): Prospect | null {
+  const steps = isStray
+    ? null
+    : ([{ type: 'deliver', server: before.server, message: id }] as const)
+  if (message.type === 'InstallSnapshot') {
+    const last = { index: message.lastIncludedIndex, term: message.lastIncludedTerm }
+    if (holds(before.path, last)) return null
+    const known = holds(before.path, tipOf(compacted)) ? before.path : compacted
+    const path = continued(through(known, Math.min(last.index - 1, tipOf(compacted).index)), [last])
+    return moved(before, message.term, path, message.offset === 0 && message.done ? steps : null)
+  }
+  // Compacted entries match every leader's log, and a path may not know their terms.
+  const base = tipOf(compacted)
+  const isCompacted = message.prevLogIndex < base.index && holds(before.path, base)
+  const previous = isCompacted ? base : previousOf(message)
+  if (!holds(before.path, previous)) return null
+  const path = continued(through(before.path, previous.index), termEndsIn(message))
+  return holds(before.path, tipOf(path)) ? null : moved(before, message.term, path, steps)
+}
+
+function previousOf(message: Delivery['message']): Position {
+  return message.type === 'AppendEntries'
+    ? { index: message.prevLogIndex, term: message.prevLogTerm }
+    : { index: logIndex(0), term: termOf(0) }
+}
+
+function termEndsIn({ entries, prevLogIndex }: AppendEntries): readonly Position[] {
+  const ends: Position[] = []
+  for (const [place, { term }] of entries.entries())
+    if (term !== entries[place + 1]?.term)
+      ends.push({ index: logIndex(prevLogIndex + place + 1), term })
+  return ends
+}
+
+function moved(
+  before: Prospect,
+  term: Term,
+  path: Path,
+  steps: readonly PlanStep[] | null,
+): Prospect {
+  const timed = steps?.map((step) => ({ ...step, term }))
+  return {
+    server: before.server,
+    term,
+    vote: term === before.term ? before.vote : null,
+    path,
+    steps: before.steps === null || timed === undefined ? null : [...before.steps, ...timed],
+  }
+}
+
+/** Keeps the first of equal prospects, which has the fewest steps, unless only a later one has a plan. */
+function distinct(prospects: readonly Prospect[]): Prospect[] {
+  const byState = new Map<string, Prospect>()
+  for (const prospect of prospects) {
+    const { server, term, vote, path } = prospect
+    const key = [server, term, vote, tipOf(path).index, tipOf(path).term].join()
+    if (byState.get(key)?.steps == null) byState.set(key, prospect)
+  }
+  return [...byState.values()]
+}
