@@ -12,7 +12,6 @@ export function defaultParts(scenario: Scenario): readonly PicturePart[] {
   const sentences = statementsOf(scenario, 'say', 'ask')
   if (servers.length > 1) parts.push('tally')
   if (sentences.some(({ text }) => /nextIndex|matchIndex/u.test(text))) parts.push('indexes')
-  // The picture has room for only one of these two.
   if (needsHistory(scenario)) parts.push('history')
   else if (needsFutures(statementsOf(scenario, 'say', 'look'))) parts.push('futures')
   return parts

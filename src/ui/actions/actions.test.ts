@@ -401,12 +401,7 @@ describe('actions on a disk', () => {
 describe('actions of the inspector and the debugger', () => {
   const event = { event: 7, isShown: false, isRequested: false }
   const received = { event: 7, flying: { ...messageTo('S2'), from: serverId('S3') } }
-  const entry = {
-    world: sample,
-    slot: slotIn(sample, 'S2'),
-    index: logIndex(99),
-    showFate: () => Promise.resolve(),
-  }
+  const entry = { world: sample, slot: slotIn(sample, 'S2') }
   const breakpoint = { type: 'term', above: 4 } as const
   const branch: BranchSubject = {
     id: 'b',
@@ -427,7 +422,6 @@ describe('actions of the inspector and the debugger', () => {
     [['Go to sending'], offerOf(actions.eventMessage.goToSending, received)],
     [['Go to sending, S3'], offerOf(actions.eventMessage.goToSending, { ...received, hasOthers: true })],
     [['Show S2'], offerOf(actions.entry.showServer, entry)],
-    [['Will it survive?', 'S2 has no entry 99.'], offerOf(actions.entry.askFate, entry)],
     [['S2 frozen'], offerOf(actions.fault.end, { fault, isRunning: false })],
     [['Pause', { type: 'pause' }], offerOf(actions.debugger.pause, null)],
     [['Run until'], offerOf(actions.breakpoint.runOrStop, { breakpoint, runs: null })],

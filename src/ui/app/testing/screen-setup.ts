@@ -128,8 +128,7 @@ vi.mock('../../../runtime/adapters/compress', async (importOriginal): Promise<ty
 vi.mock('comlink', async () => {
   const services = {
     ...(await import('../../../runtime/cluster/live/checker-service')).checkerService,
-    ...(await import('../../../runtime/sim/fate/elections')),
-    ...(await import('../../../runtime/sim/fate/futures')),
+    ...(await import('../../../runtime/sim/timing/elections')),
   }
   const inNextTask =
     (service: unknown) =>

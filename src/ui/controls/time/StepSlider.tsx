@@ -12,13 +12,12 @@ import { useStepPointer } from './use-step-pointer'
 interface StepSliderProps {
   readonly player: Player
   readonly label?: string
-  /** These draw more on the same axis: above the slider, and in it. */
-  readonly above?: (axis: StoryAxis, width: number) => ReactNode
+  /** Draws more on the same axis. */
   readonly children?: (axis: StoryAxis, width: number) => ReactNode
 }
 
 /** A dot for each step. A click or a drag goes to one. */
-export function StepSlider({ player, label = 'Shown step', above, children }: StepSliderProps) {
+export function StepSlider({ player, label = 'Shown step', children }: StepSliderProps) {
   const { steps, current } = player
   const [track, size] = useScaledSize<HTMLDivElement>()
   const width = size?.width ?? 0
@@ -34,7 +33,6 @@ export function StepSlider({ player, label = 'Shown step', above, children }: St
     place < 0 ? 'Start' : place < steps.length ? `Step ${place + 1}` : 'End'
   return (
     <div className={styles.line}>
-      {above?.(axis, width)}
       <div
         ref={track}
         className={styles.track}

@@ -7,9 +7,8 @@ import { useStoryInGrain } from '../../actions/playback/use-story'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
-import { ExtraLanes, useHasLanes } from './ExtraLanes'
 import { Playhead, StepSlider, TermLine, type StoryAxis } from './StepSlider'
-import { placeBetween, termAt, termsOn, viewOfAxis } from './story-axis'
+import { placeBetween, termAt, termsOn } from './story-axis'
 
 /** The story as a slider: a dot for each step, on a line in the colours of the terms. */
 export function StoryLine() {
@@ -17,7 +16,6 @@ export function StoryLine() {
   const { cluster } = useStores()
   const { run } = useRequest('notice')
   const move = useMove()
-  const hasLanes = useHasLanes()
   function goTo(place: number): void {
     const step = steps[place]
     if (step !== undefined) run(() => cluster.goTo(step.event))
@@ -26,11 +24,7 @@ export function StoryLine() {
     else move('end')
   }
   return (
-    <StepSlider
-      label="Steps of the story"
-      player={{ steps, current, goTo, move }}
-      above={(axis, width) => hasLanes && <Lanes {...{ axis, steps, width }} />}
-    >
+    <StepSlider label="Steps of the story" player={{ steps, current, goTo, move }}>
       {(axis, width) => (
         <>
           <Terms axis={axis} steps={steps} width={width} />
@@ -70,10 +64,4 @@ function placeBetweenSteps(state: DebugState, story: readonly StoryStep[]): numb
   const { event } = state.moment
   const { timeline } = shownBranch(state)
   return placeBetween(story, stepAt(story, event), event, timeline)
-}
-
-function Lanes({ axis, steps, width }: AxisProps) {
-  const { debugStore } = useStores()
-  const timeline = useFrameStore(debugStore, (state) => shownBranch(state).timeline, 500)
-  return <ExtraLanes view={viewOfAxis(axis, steps, timeline)} width={width} />
 }

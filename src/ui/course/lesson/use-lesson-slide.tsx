@@ -1,6 +1,6 @@
-import { useMemo, type ReactNode } from 'react'
+import { useMemo } from 'react'
 
-import type { Lesson, Question as LessonQuestion } from '../../../course/lesson/lesson'
+import type { Question as LessonQuestion } from '../../../course/lesson/lesson'
 import type { Move } from '../../../playground/debug/debugger'
 import { Sentence } from './Sentence'
 import { useMove } from '../../actions/playback/use-move'
@@ -25,8 +25,6 @@ import { playerOf, usePlayerState } from '../player/use-player'
 
 // Most lessons have no puzzle.
 const Board = lazy(async () => (await import('./Board')).Board)
-
-const SlideFate = lazy(async () => (await import('../../playground/fate/SlideFate')).SlideFate)
 
 interface LessonSlide {
   readonly content: SlideContent
@@ -88,8 +86,6 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       text === '' ? 'none' : view !== 'both' || spec.hasWrites === true || hasLogs ? view : 'ring',
     spec,
     isMoving: phase !== 'ready',
-    // The chart would give an answer away.
-    futures: still == null && !isAsking && futuresOf(lesson),
     still,
     banner,
     timeline:
@@ -117,14 +113,6 @@ function useSlidePlayer(
     else onNext?.()
   }
   return { ...slidePlayer, steps: [], move }
-}
-
-/** The random futures of the first entry that a lesson looks at while it shows them. */
-function futuresOf({ steps }: Lesson): ReactNode {
-  const look = steps.find(
-    ({ look: at, parts }) => at?.type === 'entry' && parts.has('futures'),
-  )?.look
-  return look?.type === 'entry' && <SlideFate server={look.server} index={look.index} />
 }
 
 interface QuestionProps {

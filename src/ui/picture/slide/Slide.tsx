@@ -16,8 +16,6 @@ export interface SlideContent {
   /** What a lesson's step wants of the picture. */
   readonly spec?: PictureSpec
   readonly isMoving?: boolean
-  /** The chart of the part `futures`. */
-  readonly futures?: ReactNode
   /** A picture to show instead of the cluster's. */
   readonly still?: Stores | null
   /** Words that cover the picture. */
@@ -44,7 +42,7 @@ interface SlideProps extends SlideContent {
 /** The layout of lessons, puzzles, Present and frames: a large picture, one text, and a way on. */
 export function Slide(props: SlideProps) {
   const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
-  const { spec = usualSpec, isMoving, isRingAlone, futures, heading, timeline } = props
+  const { spec = usualSpec, isMoving, isRingAlone, heading, timeline } = props
   const stores = useStores()
   const pictured = useMemo(
     () => (still == null ? stores : { ...still, viewStore: stores.viewStore }),
@@ -57,10 +55,7 @@ export function Slide(props: SlideProps) {
         <div className={styles.picture} data-covered={banner != null}>
           {/* A picture's animation is bound to the stores that it began with. */}
           <StoresContext key={keyOf(still, spec)} value={pictured}>
-            <SlidePicture
-              {...{ spec, view, isMoving, isRingAlone, futures }}
-              isLive={still == null}
-            />
+            <SlidePicture {...{ spec, view, isMoving, isRingAlone }} isLive={still == null} />
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
         </div>

@@ -50,8 +50,6 @@ interface SlidePictureProps {
   readonly isLive?: boolean
   /** Whether the step's motion is being played. */
   readonly isMoving?: boolean | undefined
-  /** The chart of the part `futures`. */
-  readonly futures?: ReactNode
   /** Rows to show instead of the cluster's. */
   readonly rows?: ReactNode
 }
@@ -146,7 +144,6 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
           <Region name={insetNames[inset]} isSmall>
             {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
             {inset === 'history' && <SlideHistory isLive={isLive} />}
-            {inset === 'futures' && props.futures}
           </Region>
         </div>
       )}
@@ -178,11 +175,10 @@ export function viewOf(parts: Parts): Exclude<PictureView, 'none'> {
 const insetNames = {
   fields: 'The message',
   history: 'The history',
-  futures: 'The fate of the entry',
 }
 
 /** There is room for one. */
 function insetOf({ parts, look }: PictureSpec): keyof typeof insetNames | undefined {
   if (parts.has('fields') && look?.type === 'message') return 'fields'
-  return (['history', 'futures'] as const).find((part) => parts.has(part))
+  return parts.has('history') ? 'history' : undefined
 }

@@ -57,7 +57,7 @@ export function drawAside(className: string | undefined, pictures: ReactNode): A
 export async function untilDrawn(element: HTMLElement): Promise<void> {
   const isDrawn =
     ':has([data-supposed], [data-server][data-role], [data-view=logs] [data-head], [data-history][data-ready], [data-timing] [aria-busy=false], [role=alert])'
-  const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
+  const lacksInset = '[data-inset]:not(:has([data-ready], [role=alert]))'
   const lacksLogs =
     ':is([data-view=both], [data-view=logs]):not(:has([data-loading=false], [role=alert]))'
   do await new Promise(requestAnimationFrame)

@@ -1,7 +1,7 @@
 import { useId, useMemo, useState } from 'react'
 
 import { grouped } from '../../../core/explain/words'
-import type { Timing } from '../../../runtime/sim/fate/elections'
+import type { Timing } from '../../../runtime/sim/timing/elections'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'

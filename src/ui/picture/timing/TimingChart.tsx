@@ -1,4 +1,4 @@
-import { limitMs, type Election } from '../../../runtime/sim/fate/elections'
+import { limitMs, type Election } from '../../../runtime/sim/timing/elections'
 import { scaledSvg } from '../../parts/text-scale'
 import { useScaledSize } from '../../parts/use-size'
 import styles from './Timing.module.css'

@@ -1,5 +1,5 @@
 import { grouped } from '../../../core/explain/words'
-import { limitMs, type Election, type Timing } from '../../../runtime/sim/fate/elections'
+import { limitMs, type Election, type Timing } from '../../../runtime/sim/timing/elections'
 
 /** `150 ms`, `1.2 s` */
 export function durationWords(ms: number): string {

@@ -1,8 +1,11 @@
 import { useContext, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 
-import { openFateThreads, type FateThreads } from '../../../runtime/cluster/live/fate-threads'
-import { sampleElections, type Election, type Timing } from '../../../runtime/sim/fate/elections'
+import {
+  openElectionThread,
+  type ElectionThread,
+} from '../../../runtime/cluster/live/election-thread'
+import { sampleElections, type Election, type Timing } from '../../../runtime/sim/timing/elections'
 import { IsPrintingContext } from '../../parts/printing-context'
 import { problemText } from '../../parts/use-request'
 
@@ -24,30 +27,30 @@ const maxBatches = 100
  */
 export function useElections(timing: Timing): Sample | null {
   const [sample, setSample] = useState<Sample | null>(null)
-  const current = useRef<FateThreads>(null)
+  const current = useRef<ElectionThread>(null)
   const isPrinting = useContext(IsPrintingContext)
-  useEffect(() => (current.current = openFateThreads(1)).close, [])
+  useEffect(() => (current.current = openElectionThread()).close, [])
   useEffect(() => {
-    const threads = current.current
-    if (threads === null) return
+    const thread = current.current
+    if (thread === null) return
     const loop = { isStale: false }
-    async function refine({ run }: FateThreads): Promise<void> {
+    async function refine(worker: ElectionThread): Promise<void> {
       let elections: readonly Election[] = []
       for (let batches = 1, isComplete = false; !isComplete; batches++) {
         const firstSeed = elections.length + 1
         const batch = isPrinting
           ? sampleElections(timing, firstSeed)
-          : await run((worker) => worker.sampleElections(timing, firstSeed))
+          : await worker.sample(timing, firstSeed)
         if (loop.isStale) return
         elections = [...elections, ...batch].slice(0, maxRuns)
         isComplete = elections.length === maxRuns || batches === maxBatches
         setSample({ timing, elections, isComplete, problem: null })
       }
     }
-    if (isPrinting) return queueMicrotask(() => flushSync(() => void refine(threads)))
+    if (isPrinting) return queueMicrotask(() => flushSync(() => void refine(thread)))
     // A drag passes many values in a frame. Only the last one is worth a batch.
     const frame = requestAnimationFrame(() => {
-      refine(threads).catch((error: unknown) => {
+      refine(thread).catch((error: unknown) => {
         if (loop.isStale) return
         setSample({ timing, elections: [], isComplete: true, problem: problemText(error) })
       })

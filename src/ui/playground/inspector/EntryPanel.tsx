@@ -16,7 +16,7 @@ import { logOf, serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { offersOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
-import { entryActions, type EntrySubject } from '../../actions/entry-actions'
+import { entryActions } from '../../actions/entry-actions'
 import { usePerform } from '../../actions/use-perform'
 import type { EntryPlace } from '../../picture/commands/command-history'
 import { entryWords } from '../../picture/logs/world/entry-words'
@@ -40,7 +40,7 @@ export function EntryPanel({ server, index }: EntryPlace) {
   const words = entryWords(world, server, index)
   const whyNot = (id: ServerId, { term }: Entry) =>
     whyNotCounted(world, { lost, recent: clusterStore.getState().recent }, id, { index, term })
-  const offers = offersOf(entryActions, { world, slot, index, showFate })
+  const offers = offersOf(entryActions, { world, slot })
   return (
     <>
       <PanelHead title={`Index ${index}`}>
@@ -93,9 +93,6 @@ export function EntryPanel({ server, index }: EntryPlace) {
     </>
   )
 }
-
-const showFate: EntrySubject['showFate'] = async (cluster, entry, heldAt) =>
-  (await import('../fate/FateLane')).showFate(cluster, entry, heldAt)
 
 function askedBy(entry: Entry): readonly (readonly [string, string | number])[] {
   if (entry.type === 'noop') return [['created by', 'the leader, when it was elected (§8)']]

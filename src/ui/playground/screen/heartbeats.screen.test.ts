@@ -55,7 +55,7 @@ const cases: readonly Case[] = [
     address: '#/debug/breakpoints',
   },
   { name: 'the commands', Part: panels, text: 'put x=1', address: '#/debug/commands' },
-  { name: 'the panel of an entry', Part: panels, text: 'Will it survive?', selection: entry },
+  { name: 'the panel of an entry', Part: panels, text: 'Show S2', selection: entry },
   { name: 'the world of a panel', Part: SteadyPanel, text: 'S2 is up' },
 ]
 
