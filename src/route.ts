@@ -40,6 +40,7 @@ const debugTabs = [
   'scenario',
   'commands',
   'chaos',
+  'outlook',
 ] as const
 
 /** Where the learner is in a lesson, and what they have done in it. */

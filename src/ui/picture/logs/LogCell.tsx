@@ -1,5 +1,6 @@
-import { memo } from 'react'
+import { memo, type ReactNode } from 'react'
 
+import type { Fate } from '../../../core/outlook/what-is-safe'
 import { EntryCell, type EntryCellProps } from './EntryCell'
 import styles from './LogGrid.module.css'
 import type { CellState } from './log-view'
@@ -19,11 +20,14 @@ export interface LogCellProps extends Omit<EntryCellProps, 'children'>, RowMarks
   readonly isCounted?: boolean
   /** Stands in an empty cell, and may reach over the next ones. */
   readonly note?: string
+  readonly fate?: Fate
+  /** The control that edits the cell, and lies over it. */
+  readonly field?: ReactNode
   readonly isSelected: boolean
   readonly label: string
 }
 
-/** A cell of the table. All props are primitive values, so that React draws it again only if it has changed. */
+/** A cell of the table. Its props are primitive values unless it is edited, so that React draws it again only if it has changed. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { id, index, state, text, subtitle, label } = props
   const hasEntry = props.mark === 'gone' || (state !== 'snapshot' && state !== null)
@@ -54,7 +58,9 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       )}
       {hasEntry && <EntryCell {...props}>{small}</EntryCell>}
       {props.note && <small className={styles.note}>{props.note}</small>}
+      {props.fate && <i className={styles.fate} data-fate={props.fate} />}
       <RowMarks {...props} />
+      {props.field}
     </td>
   )
 })

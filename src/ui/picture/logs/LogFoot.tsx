@@ -1,4 +1,4 @@
-import type { KeyboardEvent, PointerEvent } from 'react'
+import type { KeyboardEvent, PointerEvent, ReactNode } from 'react'
 
 import { firstIndex } from '../../../core/raft/index'
 import { useTintOf } from '../../parts/picture-context'
@@ -10,10 +10,12 @@ import type { Grid } from './use-grid'
 interface LogFootProps {
   readonly grid: Grid
   readonly words: { readonly name: string; readonly text: string } | null
+  /** Stands there without `words`. By default, it explains the marks of replication. */
+  readonly legend?: ReactNode
 }
 
 /** The line below the logs: small print, and the strip of a long log. Without room for it, only the way back from a scroll is left. */
-export function LogFoot({ grid, words }: LogFootProps) {
+export function LogFoot({ grid, words, legend = <Legend /> }: LogFootProps) {
   const { hasMore, isFollowing, scrollTo } = grid.scroll
   const follow = (
     <button
@@ -33,7 +35,7 @@ export function LogFoot({ grid, words }: LogFootProps) {
           <b>{words.name}</b> {words.text}
         </p>
       )}
-      {!words && <Legend />}
+      {!words && legend}
       {hasMore && <LogOverview grid={grid} />}
       {hasMore && follow}
     </div>

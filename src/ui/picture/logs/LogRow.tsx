@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
 import { usePicture, useTintOf } from '../../parts/picture-context'
+import { Seats } from '../../parts/server/Seats'
 import { rem } from '../../parts/text-scale'
 import { EntryCell } from './EntryCell'
 import { LogCell, type LogCellProps } from './LogCell'
@@ -80,6 +81,7 @@ export function LogRow(props: LogRowProps) {
       {layout.notes > 0 && (
         <td role="gridcell" className={styles.notes} data-notes={model.notesTitle}>
           <div>
+            {row.noteSeats && layout.form === 'stacked' && <Seats rows={row.noteSeats} />}
             {row.notes?.map((line) => (
               <span key={line}>{line}</span>
             ))}

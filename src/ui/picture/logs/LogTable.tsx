@@ -34,7 +34,7 @@ interface TableProps {
   readonly isBusy?: boolean
 }
 
-interface LogTableProps extends TableProps, ComponentProps<'section'> {
+export interface LogTableProps extends TableProps, ComponentProps<'section'> {
   readonly modelIn: (room: Size) => LogsModel
   /** The line below the logs. It is passed in, so that a lesson doesn't load it. */
   readonly foot?: (grid: Grid) => ReactNode

@@ -35,6 +35,7 @@ export function StateCells({ id, state, columns, words, title, marks }: StateCel
         {state[name] ?? '–'}
       </span>
       {name === 'role' && words}
+      {state.fields?.[name]}
       {i === columns.length - 1 && marks}
     </td>
   ))

@@ -1,3 +1,5 @@
+import type { ReactNode } from 'react'
+
 import type { Log } from '../../../core/raft/index'
 import type { Count } from '../../parts/server/Seats'
 import type { DrawnRole } from '../../parts/server/server-view'
@@ -27,6 +29,8 @@ export interface LogsModel {
   readonly isSlide?: boolean
   /** Whether the table is only as wide as it has to be, and stands in the middle. */
   readonly isCentred?: boolean
+  /** Whether it is a board that is being edited. That has votes at every size, and no commit indexes. */
+  readonly isEdited?: boolean
   /** Whether a click on a name selects its server. */
   readonly hasNameButtons?: boolean
   /** A whole log, whose terms colour the strip. With it, `start` also stands for the compacted indexes. */
@@ -60,6 +64,8 @@ export interface RowModel {
   readonly isApart?: boolean
   readonly isIsland?: boolean
   readonly notes?: readonly string[]
+  /** The seats above the notes, where the row is high enough. */
+  readonly noteSeats?: Count['rows']
   readonly values?: Pick<LogValuesProps, 'slot' | 'before'>
   readonly piecesIn: (columns: readonly Column[]) => readonly Piece[]
   /** How a piece differs from an empty cell, when it is `width` pixels wide. */
@@ -74,6 +80,8 @@ export interface RowState {
   readonly commit: number | null
   /** Those that the current step has changed. */
   readonly changed: readonly StateColumn['name'][]
+  /** The controls that edit them, and lie over their cells. */
+  readonly fields?: Readonly<Partial<Record<StateColumn['name'], ReactNode>>>
 }
 
 /** What a row says of its server, the most important first. */
@@ -102,6 +110,8 @@ export interface Piece extends CellText {
   /** Its indexes, of which only a snapshot has several. For a gap and for `more`, the last index before it. */
   readonly first: number
   readonly last: number
+  /** The term of an entry. */
+  readonly term?: number | undefined
   /** Whether the current step is about it. */
   readonly isNew?: boolean
   /** The index of an earlier attempt of the same command. */

@@ -22,6 +22,8 @@ const wantedColumns = { whole: 13, newest: 10, narrow: 6 }
 const letterCounts = { least: 4, usual: 5.5 }
 /** In pixels. A lower row has no room for a command below its term, or for words below its role. */
 const leastStackedHeight = 33
+/** In pixels. A finger must hit a cell that is edited. */
+const leastFieldWidth = 28
 /** In units of the font: the usual width of a cell without a command, and those of the columns before the log. */
 const termCellWidth = 2.6
 const stateWidths = { role: 9.8, term: 2.7, vote: 2.7, commit: 3.9 }
@@ -80,21 +82,26 @@ function columnsToShow({ start, end, conflict }: LogsModel, room: Size, most: nu
 }
 
 /** The font, the rows and the columns beside the logs. Its cells have room for a term only. */
-function measure({ content, rows }: LogsModel, room: Size): LogLayout {
+function measure(model: LogsModel, room: Size): LogLayout {
+  const { content } = model
   const perRow = roomPerRow(content, room)
   const font = Math.max(13, Math.floor(Math.min(perRow / 2.6, room.width / 62, 24)))
   const valuesLength = Math.min(content.valuesLength, content.leastValuesLength ?? Infinity)
   const usual = logLayout({ ...content, valuesLength }, font, Math.min(perRow, 4 * font))
   const { rowHeight } = usual
   const gap = Math.round(font / 4)
-  const narrow = Math.ceil((0.63 * content.termLength + 0.65) * font) + gap
+  const forTerm = Math.ceil((0.63 * content.termLength + 0.65) * font) + gap
+  const narrow = model.isEdited === true ? Math.max(forTerm, leastFieldWidth) : forTerm
   // The marks of matchIndex and nextIndex stand below the cell.
   const forMarks = Math.max(4, Math.floor(rowHeight / 6))
   return {
     ...usual,
     form: rowHeight < leastStackedHeight ? 'flat' : 'stacked',
     head: Math.ceil(usual.head - 0.5 * font),
-    stateColumns: rows.some(({ state }) => state !== undefined) ? stateColumns(font, room) : [],
+    stateColumns: stateNames(model, room).map((name) => ({
+      name,
+      width: Math.round(stateWidths[name] * font),
+    })),
     letters: 0,
     gap,
     narrow,
@@ -103,10 +110,11 @@ function measure({ content, rows }: LogsModel, room: Size): LogLayout {
   }
 }
 
-function stateColumns(font: number, { width }: Size): readonly StateColumn[] {
-  const names: readonly StateColumn['name'][] =
-    width < leastWidthForRole ? ['term', 'commit'] : ['role', 'term', 'vote', 'commit']
-  return names.map((name) => ({ name, width: Math.round(stateWidths[name] * font) }))
+function stateNames({ rows, isEdited }: LogsModel, { width }: Size): StateColumn['name'][] {
+  const isNarrow = width < leastWidthForRole
+  if (rows.every(({ state }) => state === undefined)) return []
+  if (isEdited === true) return isNarrow ? ['term', 'vote'] : ['role', 'term', 'vote']
+  return isNarrow ? ['term', 'commit'] : ['role', 'term', 'vote', 'commit']
 }
 
 /** Cells of at most `room` pixels, with as many letters of their commands as fit. Null if those are too few. */

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react'
 import { capital, peerName } from '../../../core/explain/words'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf } from '../../../playground/store/navigate'
-import type { Selection } from '../../../playground/store/selection-store'
+import type { Selection, ViewState } from '../../../playground/store/selection-store'
 import type { DebugTab } from '../../../route'
 import { showPanel } from '../../actions/page-actions'
 import { Region } from '../../parts/Region'
@@ -27,9 +27,8 @@ export function Panels({ className, hasTitle }: PanelsProps) {
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
   const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
   const selection = usePanelSelection()
-  const typeInFront = useFrameStore(viewStore, (state) =>
-    state.selection === state.selectionBehind ? undefined : state.selection?.type,
-  )
+  const hasOutlook = useFrameStore(viewStore, (state) => state.showsWinners || state.showsFates)
+  const typeInFront = useFrameStore(viewStore, typeInFrontOf)
   const hasCard = typeInFront === 'message' && selection === null
   const inFront = typeInFront === undefined ? null : selection
   const front = hasCard ? 'story' : inFront === null ? panel : tabOfSelection[inFront.type]
@@ -41,8 +40,9 @@ export function Panels({ className, hasTitle }: PanelsProps) {
       ?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [front])
   function choose(tab: Tab['id']): void {
-    if (tab === 'selection') viewStore.setState({ selectionBehind: null })
-    else showPanel(viewStore, tab)
+    if (tab !== 'selection') return showPanel(viewStore, tab)
+    if (panel === 'outlook') showPanel(viewStore, 'story')
+    viewStore.setState({ selectionBehind: null })
   }
   return (
     <aside className={`${className} ${styles.panels}`} aria-label="Panels" data-card={hasCard}>
@@ -52,7 +52,7 @@ export function Panels({ className, hasTitle }: PanelsProps) {
           name="tab"
           label="Panels"
           className={styles.tabs}
-          tabs={tabsOf(panel, selection, hasChaos)}
+          tabs={tabsOf(panel, selection, { hasChaos, hasOutlook })}
           chosen={front}
           onChoose={choose}
         />
@@ -70,6 +70,17 @@ export function Panels({ className, hasTitle }: PanelsProps) {
       </TabPanel>
     </aside>
   )
+}
+
+/** The kind of the selection, unless it stays behind the tab. *Outlook* tells about a server or an entry itself. */
+function typeInFrontOf({
+  route,
+  selection,
+  selectionBehind,
+}: ViewState): Selection['type'] | undefined {
+  const isAsked = selection?.type === 'server' || selection?.type === 'entry'
+  const isBehind = selection === selectionBehind || (isAsked && panelOf(route) === 'outlook')
+  return isBehind ? undefined : selection?.type
 }
 
 function Story() {
@@ -120,8 +131,13 @@ const tabOfSelection = {
 } as const satisfies Record<Selection['type'], Tab['id']>
 
 /** The fixed tabs, and after them those that come when they are needed. */
-function tabsOf(panel: DebugTab, selection: Selection | null, hasChaos: boolean): Tab[] {
+function tabsOf(
+  panel: DebugTab,
+  selection: Selection | null,
+  { hasChaos, hasOutlook }: Readonly<Record<'hasChaos' | 'hasOutlook', boolean>>,
+): Tab[] {
   const tabs = [...fixedTabs]
+  if (panel === 'outlook' || hasOutlook) tabs.push({ id: 'outlook', words: 'Outlook' })
   if (panel === 'commands') tabs.push({ id: 'commands', words: 'Commands' })
   if (panel === 'chaos' || hasChaos) tabs.push({ id: 'chaos', words: 'Chaos' })
   if (selection !== null && tabOfSelection[selection.type] === 'selection')

@@ -19,6 +19,7 @@ const parts: Readonly<Record<PanelName, ComponentType>> = {
   branches: lazy(async () => (await import('../debugger/BranchesSection')).BranchesSection),
   scenario: lazy(async () => (await import('../scenarios/ScenarioPanel')).ScenarioPanel),
   commands: lazy(async () => (await import('../sandbox/CommandsPanel')).CommandsPanel),
+  outlook: lazy(async () => (await import('../outlook/OutlookPanel')).OutlookPanel),
   chaos: lazy(async () => (await import('../chaos/ChaosPanel')).ChaosPanel),
 }
 

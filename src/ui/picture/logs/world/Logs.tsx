@@ -1,21 +1,26 @@
-import type { KeyboardEvent, ReactNode } from 'react'
+import { Suspense, type KeyboardEvent, type ReactNode } from 'react'
 
 import { lastIndex, logIndex, type ServerId } from '../../../../core/raft/index'
 import { select, type Selection } from '../../../../playground/store/selection-store'
 import type { World } from '../../../../core/world/world'
 import { usePicture } from '../../../parts/picture-context'
 import { hasModifier, keyOf } from '../../../parts/pressed-key'
+import { lazy } from '../../../parts/Region'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { useMedia } from '../../../parts/use-media'
 import type { Size } from '../../../parts/use-size'
-import { LogTable } from '../LogTable'
+import { LogTable, type LogTableProps } from '../LogTable'
 import { moveInGrid } from './grid-keys'
 import { logsView, type LogsView } from '../log-view'
 import type { RowWords } from '../logs-model'
 import type { Grid } from '../use-grid'
 import { useLogsWorld } from './use-logs'
 import { worldLogs } from './world-logs'
+
+const ShownOutlookTable = lazy(
+  async () => (await import('../outlook/OutlookTable')).ShownOutlookTable,
+)
 
 export interface LogsProps {
   /** On a slide the logs are centred, have no line below them, and tell nothing that a row's server doesn't know. */
@@ -72,18 +77,25 @@ export function Logs(props: LogsProps) {
   const selected = selection?.type === 'entry' ? selection.index : undefined
   const pictured = { world, before: since, view, spec, head, isTouch, selected, followed } as const
   const isBare = props.told?.roleOf !== undefined
+  const table: LogTableProps = {
+    modelIn: (room) => worldLogs({ ...pictured, words, linesAround, isBare }, room),
+    ...around,
+    foot: (grid) => foot?.(grid, world),
+    selection,
+    marked: [...marked, ...compared],
+    onPick: (picked) => select(viewStore, picked),
+    onKey: useGridKeys(view),
+    isBusy,
+  }
+  const showsWinners = useFrameStore(viewStore, (state) => state.showsWinners && !isSlide)
+  const isAsked = useFrameStore(viewStore, (state) => state.showsFates && !isSlide)
+  const showsFates = isAsked || (parts.has('futures') && !spec.isAsking && !isBare)
+  const isLoading = before === undefined
+  if (!showsWinners && !showsFates) return <LogTable {...table} data-loading={isLoading} />
   return (
-    <LogTable
-      modelIn={(room) => worldLogs({ ...pictured, words, linesAround, isBare }, room)}
-      {...around}
-      foot={(grid) => foot?.(grid, world)}
-      selection={selection}
-      marked={[...marked, ...compared]}
-      onPick={(picked) => select(viewStore, picked)}
-      onKey={useGridKeys(view)}
-      isBusy={isBusy}
-      data-loading={before === undefined}
-    />
+    <Suspense fallback={<LogTable {...table} data-loading />}>
+      <ShownOutlookTable {...table} {...{ showsWinners, showsFates }} data-loading={isLoading} />
+    </Suspense>
   )
 }
 

@@ -171,7 +171,8 @@ export function piecesOf(
         }
       }
       const whole = textIn(maxWholeLength)
-      const piece: Piece = { ...one, ...textIn(maxCommandLength), type: 'entry', retryOf, whole }
+      const texts = { ...textIn(maxCommandLength), whole }
+      const piece: Piece = { ...one, ...texts, type: 'entry', term: entry?.term, retryOf }
       const isNew =
         isOutlined(piece, row.change, view, spec) && !isRetryInPassing(piece, row, view, spec)
       pieces.push({ ...piece, isNew })

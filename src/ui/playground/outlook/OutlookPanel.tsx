@@ -1,0 +1,72 @@
+import type { ReactNode } from 'react'
+
+import { showLoss } from '../../../playground/outlook/show-loss'
+import { select } from '../../../playground/store/selection-store'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { debuggerActions } from '../../actions/debugger-actions'
+import { usePerform } from '../../actions/use-perform'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { useAskedWorld } from '../../picture/logs/outlook/use-asked-world'
+import { Fates, Winners } from './Answers'
+import styles from './Outlook.module.css'
+
+/** The tab *Outlook*: the two answers for the shown moment, each with its switch. */
+export function OutlookPanel() {
+  const { cluster, viewStore } = useStores()
+  const world = useAskedWorld()
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const { run, isBusy, problem } = useRequest()
+  const { perform } = usePerform('notice')
+  return (
+    <div className={styles.answers}>
+      <Question name="showsWinners" title="Who can win?">
+        {world && <Winners {...{ world, selection }} onSelect={(one) => select(viewStore, one)} />}
+      </Question>
+      <Question name="showsFates" title="What is safe?">
+        {world && (
+          <Fates
+            {...{ world, selection, isBusy }}
+            onShowLoss={(entry) => run(() => showLoss(cluster, entry))}
+          />
+        )}
+        <Problem text={problem} />
+      </Question>
+      {world === null && (
+        <p>
+          The answers are for a paused moment.{' '}
+          <ActionButton offer={offerOf(debuggerActions.pause, null)} perform={perform} />
+        </p>
+      )}
+    </div>
+  )
+}
+
+interface QuestionProps {
+  readonly name: 'showsWinners' | 'showsFates'
+  readonly title: string
+  readonly children: ReactNode
+}
+
+function Question({ name, title, children }: QuestionProps) {
+  const { viewStore } = useStores()
+  const isOn = useFrameStore(viewStore, (state) => state[name])
+  return (
+    <section aria-label={title}>
+      <h3>
+        <label>
+          <input
+            type="checkbox"
+            checked={isOn}
+            onChange={() => viewStore.setState({ [name]: !isOn })}
+          />
+          {title}
+        </label>
+      </h3>
+      {isOn && children}
+    </section>
+  )
+}
