@@ -158,6 +158,8 @@ const entrySchema = v.object({
   tryIt: v.fallback(v.nullable(v.object({ event: v.number(), parts: v.array(v.string()) })), null),
   /** The frame of the talk at a link, from 0. The stills' pager writes it too (`show-still.ts`). */
   frame: v.fallback(v.nullable(v.object({ link: v.string(), index: v.number() })), null),
+  /** The text of the board that is being edited, and the link of its run, which is null in the sandbox. */
+  board: v.fallback(v.nullable(v.object({ link: v.nullable(v.string()), text: v.string() })), null),
   /** The address of the test that has led to a run. */
   exam: v.fallback(v.string(), ''),
   /** How a trace is viewed. Its page validates this. */

@@ -1,3 +1,4 @@
+import { boardActions } from './board-actions'
 import { clusterActions, lossActions } from './cluster-actions'
 import { branchActions, breakpointActions, debuggerActions, hitActions } from './debugger-actions'
 import { entryActions } from './entry-actions'
@@ -40,5 +41,6 @@ export const actions = {
   cluster: clusterActions,
   loss: lossActions,
   tool: toolActions,
+  board: boardActions,
   page: pageActions,
 }

@@ -4,6 +4,7 @@ import { isLinked, isTalk, type Page, type PageName, type PageNamed } from '../.
 import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
 import { LazyFlow } from '../picture/stage/world/lazy-flow'
+import { Editable } from '../playground/board/Editable'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
 import { openAnyFile } from './sharing/open-any-file'
@@ -64,7 +65,7 @@ const panels: PageView<'sandbox' | 'debug'> = {
   part: screenWithFlow,
   needsOwnCluster: true,
   key: 'panels',
-  draw: (route) => (isTalk(route) ? <TalkPage /> : <Screen />),
+  draw: (route) => <Editable>{isTalk(route) ? <TalkPage /> : <Screen />}</Editable>,
 }
 
 /** The view of every page. `route.ts` has its address. */

@@ -52,6 +52,7 @@ export function paletteActions(
     ...onAnyPage(named(anywhere, state, searchWords.page)),
     ...onAnyPage(named(searchOnly, state, searchOnlyWords)),
     ...named(actions.tool, state, searchWords.tool),
+    ...named(actions.board, state),
     ...breakpoints.flatMap(({ breakpoint }) => named(actions.breakpoint, { breakpoint, runs })),
     ...selectedEventOffers(state),
     ...ofCluster,

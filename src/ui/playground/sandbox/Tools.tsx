@@ -1,5 +1,8 @@
 import { Fragment } from 'react'
 
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { boardActions } from '../../actions/board-actions'
 import { isTimePaused } from '../../actions/paused'
 import { useToolSubject } from '../../actions/tool-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
@@ -11,20 +14,24 @@ import { logRestMs } from '../../picture/logs/log-view'
 import { toolMenus, type MenuName } from './tool-menus'
 import styles from './Tools.module.css'
 
-const menuNames: readonly MenuName[] = ['Crash', 'Partition', 'Drop', 'More']
+const faultMenus: readonly MenuName[] = ['Crash', 'Partition', 'Drop']
 
-/** The row of tools below the stage: the command line, and a short menu for each kind of fault. */
+/** The row of tools below the stage: the command line, a short menu for each kind of fault, and *Edit logs*. */
 export function Tools() {
   const { perform } = usePerform('notice')
+  const editLogs = offerOf(boardActions.editLogs, useToolSubject())
+  const menu = (name: MenuName) => (
+    <MenuButton key={name} name={name}>
+      <Items name={name} perform={perform} />
+    </MenuButton>
+  )
   return (
     <div className={styles.tools} role="group" aria-label="Tools">
       <CommandBar />
       <div className={styles.menus}>
-        {menuNames.map((name) => (
-          <MenuButton key={name} name={name}>
-            <Items name={name} perform={perform} />
-          </MenuButton>
-        ))}
+        {faultMenus.map(menu)}
+        <ActionButton className={styles.edit} offer={editLogs} perform={perform} />
+        {menu('More')}
       </div>
     </div>
   )

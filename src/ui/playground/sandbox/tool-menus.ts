@@ -1,5 +1,6 @@
 import type { Selection } from '../../../playground/store/selection-store'
 import { offerOf, type Action, type Offer } from '../../actions/action'
+import { boardActions } from '../../actions/board-actions'
 import {
   clusterActions,
   lossActions,
@@ -48,6 +49,7 @@ export const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Grou
     items(subject, clusterActions.unreliableNetwork, toolActions.network),
   ],
   More: (subject) => [
+    items(subject, boardActions.whoCanWin, boardActions.whatIsSafe),
     [
       ...items(subject, toolActions.chaos, toolActions.load),
       ...(subject.loadRate === 0 ? [] : items(subject, toolActions.stopLoad)),

@@ -5,10 +5,13 @@ import type { Request } from '../../../core/world/request'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { setPresenting } from '../../../playground/store/navigate'
+import { offersOf } from '../../actions/action'
+import { boardActions } from '../../actions/board-actions'
 import { showPanel } from '../../actions/page-actions'
 import { busyStoreOf, moveThroughRun } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
+import { usePerform } from '../../actions/use-perform'
 import { MoveButton } from '../../controls/time/TimeBar'
 import { PlayButton, useMoves, WayButton } from '../../controls/time/TimeButtons'
 import { useReplay } from '../../controls/time/use-replay'
@@ -69,6 +72,7 @@ export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
 function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts }) {
   const { cluster, clusterStore, viewStore } = useStores()
   const { run } = useRequest('notice')
+  const { perform } = usePerform('notice')
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const busyText = useStore(busyStoreOf(cluster))
   // Present has no header, where Share usually is.
@@ -99,6 +103,14 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
       {name === 'More' && (
         <>
           <hr />
+          {offersOf(boardActions, { isChaosRunning: false }).map((offer) => (
+            <MenuItem
+              key={offer.label}
+              label={offer.label}
+              whyNot={busyText}
+              onChoose={() => perform(offer)}
+            />
+          ))}
           <MenuItem label="The whole run in detail" onChoose={showWholeRun} />
           {isPresenting && (
             <MenuItem label="Share…" onChoose={() => viewStore.setState({ dialog: 'share' })} />
