@@ -36,7 +36,9 @@ try {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   save('.github/lesson.png', [await createCamera(page).filmUntil(/who could vote for S5/)])
   await talk(page)
-  await why(await browser.newPage({ viewport: { width: 1280, height: 720 } }))
+  const laptop = { viewport: { width: 1280, height: 720 } }
+  await why(await browser.newPage(laptop))
+  await board(await browser.newPage(laptop))
 } finally {
   await browser.close()
   await server.close()
@@ -102,6 +104,20 @@ async function why(page) {
   await page.getByRole('button', { name: 'Why' }).last().click()
   await page.mouse.move(0, 0)
   save('docs/guide/debugging.png', [await createCamera(page).filmUntil(/replace x=2/)])
+}
+
+/**
+ * The paper's Figure 7 in the editor of logs.
+ *
+ * @param {Page} page
+ */
+async function board(page) {
+  await page.goto(`${server.resolvedUrls?.local[0]}#/board`)
+  await page.getByRole('button', { name: 'Examples' }).click()
+  await page.getByRole('menuitem', { name: 'Figure 7' }).click()
+  await page.getByRole('textbox', { name: 'Term at S1, index 10' }).click()
+  await page.mouse.move(0, 0)
+  save('docs/guide/board.png', [await createCamera(page).filmUntil(/S4 and S5 can win/)])
 }
 
 /**

@@ -24,7 +24,7 @@ export interface PictureSpec {
   /** Whether the step has a question, open or not. */
   readonly hasQuestion?: boolean
   /** Whether the learner makes the moves. */
-  readonly isBoard?: boolean
+  readonly isPuzzle?: boolean
   /** While a step is played: the world at its end. */
   readonly after?: World | null
   readonly supposition?: Supposition | undefined

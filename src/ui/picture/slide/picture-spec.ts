@@ -18,7 +18,7 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     linkLabels: step.linkLabels,
     isAsking: isAsking && step.question !== null,
     hasQuestion: step.question !== null && lesson.goal === null,
-    isBoard: lesson.goal !== null && index === 0,
+    isPuzzle: lesson.goal !== null && index === 0,
     supposition: step.supposition,
     before: null,
     clientLines: has('recording') ? undefined : Math.min(2, clientsOf(lesson).size),

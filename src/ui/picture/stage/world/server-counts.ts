@@ -61,7 +61,7 @@ function votesAt(world: World, slot: ServerSlot, spec: PictureSpec, step: Step):
   if (isLeader && (!showsVotes(spec, step, raft.currentTerm) || spec.parts.has('lease')))
     return null
   // A later vote may still be lost, and a step's sentence names the votes at the moment of the win.
-  const isWin = isLeader && (spec.isBoard === true || subject !== undefined)
+  const isWin = isLeader && (spec.isPuzzle === true || subject !== undefined)
   const countsLateVotes = subject?.type === 'election' && subject.countsLateVotes === true
   const voters = isWin && !countsLateVotes ? {} : world.servers
   const tally = tallyOf(slot, voters)
