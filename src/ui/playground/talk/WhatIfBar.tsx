@@ -84,6 +84,9 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
     setPresenting(viewStore, false)
     showPanel(viewStore, 'story')
   }
+  // A lesson that has not shown logs and terms yet doesn't offer them.
+  const hasLogs = parts.has('logs') && parts.has('terms')
+  const boardOffers = hasLogs ? offersOf(boardActions, { isChaosRunning: false }) : []
   const groups = whatIfMenus[name]({ world, parts, selection }).filter((group) => group.length > 0)
   return (
     <>
@@ -103,7 +106,7 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
       {name === 'More' && (
         <>
           <hr />
-          {offersOf(boardActions, { isChaosRunning: false }).map((offer) => (
+          {boardOffers.map((offer) => (
             <MenuItem
               key={offer.label}
               label={offer.label}
