@@ -70,7 +70,7 @@ function noteOn({ state, shown, player, beforePassing }: PuzzleState): string | 
   if (shown === 'other')
     return 'You are looking at another moment. Your moves are kept, unless you make a new move from here.'
   if (state !== 'loading' && player.playback.getState().hasRefusedMove === true)
-    return 'One of your earlier moves is no longer possible, so the board has stopped before it.'
+    return 'One of your earlier moves is no longer possible, so the puzzle has stopped before it.'
   return state === 'open' && beforePassing != null
     ? `${passedGoal}Undo takes that back. ${howToStop}`
     : null
@@ -93,7 +93,7 @@ function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
   }, [])
   if (state === 'predicting') return prediction
   if (state === 'loading' && player.position.getState().moves.length > 0)
-    return <p className={styles.note}>The board is repeating your earlier moves…</p>
+    return <p className={styles.note}>The puzzle is repeating your earlier moves…</p>
   if (state === 'loading' || state === 'elsewhere' || world === null) return null
   if (state === 'open')
     return (shown === 'attempt' || shown === 'other') && <Moves puzzle={puzzle} world={world} />
