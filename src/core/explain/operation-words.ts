@@ -22,7 +22,7 @@ export function describeCommand(command: Command): string {
 
 /** The command of an entry in words. */
 export function describeEntry(entry: Entry): string {
-  if (entry.type === 'noop') return 'no-op'
+  if (entry.type === 'noop') return entry.isBare === true ? 'no command given' : 'no-op'
   if (entry.type === 'configuration') return `configuration ${asText(entry.configuration)}`
   const command = decodeCommand(entry.command)
   return command === null ? 'unreadable command' : describeCommand(command)

@@ -1,4 +1,4 @@
-import { entryAt, isJoint, type Entry, type RaftNode, type ServerId } from '../raft/index'
+import { entryAt, isBare, isJoint, type Entry, type RaftNode, type ServerId } from '../raft/index'
 import { isRoutine, type ServerDecision } from '../server/server'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { configurationAt } from './configuration-at'
@@ -46,7 +46,7 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
     const entry = raft === undefined ? undefined : entryOf(first, raft)
     return {
       subject: server,
-      text: entry === undefined ? text : `${text}: ${describeEntry(entry)}`,
+      text: entry === undefined || isBare(entry) ? text : `${text}: ${describeEntry(entry)}`,
       section,
       about: aboutOf(server, first),
       kind: first.type === 'committed' ? 'commit' : 'other',

@@ -6,6 +6,7 @@ import {
   configurationOf,
   entriesOf,
   firstIndex,
+  isBare,
   isLearner,
   isVoter,
   lastIndex,
@@ -96,7 +97,8 @@ interface SnapshotState {
 interface LogEntryState {
   readonly index: number
   readonly term: number
-  readonly type: 'noop' | 'command' | 'configuration'
+  /** `noop` is a new leader's empty entry. `bare` has only a term, from a board or a `node` line. */
+  readonly type: 'noop' | 'bare' | 'command' | 'configuration'
   /** Null if the entry is not a command, or can't be decoded. */
   readonly command: Command | null
   /** Null if the entry is not a configuration. */
@@ -189,7 +191,7 @@ const logState = weakMemoize((log: Log): readonly LogEntryState[] => {
   return entriesOf(log, first).map((entry, i): LogEntryState => ({
     index: first + i,
     term: entry.term,
-    type: entry.type,
+    type: isBare(entry) ? 'bare' : entry.type,
     command: entry.type === 'command' ? decodeCommand(entry.command) : null,
     configuration: entry.type === 'configuration' ? entry.configuration : null,
   }))

@@ -28,8 +28,6 @@ export interface PictureSpec {
   /** While a step is played: the world at its end. */
   readonly after?: World | null
   readonly supposition?: Supposition | undefined
-  /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
-  readonly bareTerm: number
   /** Whether the column of values is there before the first write, so that the logs don't move then. */
   readonly hasWrites?: boolean
   /** How many lines a written lesson keeps for its clients. */
@@ -52,7 +50,6 @@ export const usualSpec: PictureSpec = {
   parts: usualParts,
   look: null,
   isAsking: false,
-  bareTerm: 0,
 }
 
 export const PictureContext = createContext(usualSpec)

@@ -72,7 +72,7 @@ function sectionText({ title, says, lines, words }: LanguageSection): readonly s
 const beginning: LanguageSection = {
   title: 'The initial state',
   says: [
-    'The servers come first. A server without a `node` line starts empty. After `ready`, the servers apply what is committed, a leader knows the logs of the others, and they have just heard from it. Without `node` lines, `ready` can be left out.',
+    'The servers come first. A server without a `node` line starts empty. A line that has a log, a vote or a leader, but no `term`, gets the highest term of all `node` lines. An entry without a command shows only its term. After `ready`, the servers apply what is committed, a leader knows the logs of the others, and they have just heard from it. Without `node` lines, `ready` can be left out.',
     'A log is written as the terms of its entries. `2:x~3` is an entry of term 2 with the command put x=3. Two entries without a command are equal if their index and term are equal.',
   ],
   lines: [

@@ -22,7 +22,13 @@ import {
   type Reader,
   type Reading,
 } from './reading'
-import { initialServer, type LogTerm, type NodeSetting, type Statement } from './syntax'
+import {
+  initialServer,
+  needsHighestTerm,
+  type LogTerm,
+  type NodeSetting,
+  type Statement,
+} from './syntax'
 import { splitOnce, type Word } from './words'
 
 /** `node S1 role=leader term=2 vote=S1 log=1,1:x~3 commit=1` */
@@ -87,7 +93,8 @@ function settingOf<Key extends string, Value>(key: Key, read: Reader<Value>) {
 
 /** The reason why these settings cannot occur together in any run of Raft, or null. */
 function contradiction(settings: readonly NodeSetting[]): string | null {
-  const { role, term, vote, log, commit, snapshot, down } = initialServer(settings)
+  const { role, term: given, vote, log, commit, snapshot, down } = initialServer(settings)
+  const term = needsHighestTerm(settings) ? Infinity : given
   const terms = log.map((entry) => entry.term)
   const lastTerm = terms.at(-1) ?? 0
   if (terms.some((entry, i) => entry < (terms[i - 1] ?? 0))) {

@@ -25,6 +25,6 @@ export const picturePartWords: Readonly<Record<PicturePart, string>> = {
   lease: 'the leader’s lease',
   history:
     'the requests of the clients, and their answers; without ring and logs, they get the whole picture',
-  futures: 'in how many random futures an entry survives',
+  futures: 'which entries are safe, and which can be lost (_What is safe?_)',
   timing: 'sliders for timeout and delay, in place of the picture',
 }

@@ -5,6 +5,7 @@ import {
   clientOf,
   expectationColumn,
   initialServer,
+  initialStateOf,
   type ScenarioLine,
   type Statement,
 } from './syntax'
@@ -89,6 +90,19 @@ describe('settings', () => {
       conf: ['S1', 'S4'],
       down: false,
     })
+  })
+
+  it('of `node` give the highest term to a server that needs a term and names none', () => {
+    const parsed = parseScenario(`cluster S1 S2 S3 S4 S5 S6
+node S1 log=1,4
+node S2 log=1
+node S3 vote=S1
+node S4 term=2 log=1
+node S5 down=true
+ready`)
+    if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+    const termOf = (n: number) => initialStateOf(parsed.scenario, serverId(`S${n}`)).term
+    expect([1, 2, 3, 4, 5, 6].map(termOf)).toEqual([4, 4, 4, 2, 0, 0])
   })
 })
 

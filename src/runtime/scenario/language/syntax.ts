@@ -331,8 +331,24 @@ export function initialServer(settings: readonly NodeSetting[]): InitialServer {
 
 /** The state that a server of a scenario begins with. */
 export function initialStateOf(scenario: Scenario, id: ServerId): InitialServer {
-  const node = statementsOf(scenario, 'node').findLast(({ server }) => server === id)
-  return initialServer(node?.settings ?? [])
+  const nodes = statementsOf(scenario, 'node')
+  const settings = nodes.findLast(({ server }) => server === id)?.settings ?? []
+  const initial = initialServer(settings)
+  if (!needsHighestTerm(settings)) return initial
+  const terms = nodes
+    .map((node) => initialServer(node.settings))
+    .flatMap(({ term, log }) => [term, log.at(-1)?.term ?? 0])
+  return { ...initial, term: Math.max(1, ...terms) }
+}
+
+/**
+ * Whether a `node` line names no term, although its server can't be in term 0. It then gets the highest term of all
+ * `node` lines, so that it can't help to win an old term again.
+ */
+export function needsHighestTerm(settings: readonly NodeSetting[]): boolean {
+  const { role, vote, log } = initialServer(settings)
+  const hasTerm = settings.some(({ key }) => key === 'term')
+  return !hasTerm && (log.length > 0 || vote !== null || role === 'leader')
 }
 
 /** The client of the commands in declared logs. */

@@ -176,7 +176,7 @@ export function bareEntry(n: number): Entry {
 
 /** Entries without a command are equal if their index and term are. */
 function entryOf({ term: n, put }: LogTerm, i: number): Entry {
-  if (put === null) return { type: 'noop', term: term(n) }
+  if (put === null) return bareEntry(n)
   const serial = i + 1
   const operation = { type: 'put', ...put } as const
   const command = { type: 'operation', client: declaredClient, operation } as const

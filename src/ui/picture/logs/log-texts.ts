@@ -1,6 +1,6 @@
 import { shortOperation } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
-import { isJoint, type Entry } from '../../../core/raft/index'
+import { isBare, isJoint, type Entry } from '../../../core/raft/index'
 
 /** A longer command is shortened: to the first length where room is short, and else to the second. */
 export const maxCommandLength = 11
@@ -19,9 +19,9 @@ export function commandText(entry: Entry): string {
 const sessionText = 'session'
 const noopText = 'no-op'
 
-/** The same as `commandText`, but it names a no-op. */
+/** The same as `commandText`, but it names a no-op. An entry that has only a term still has no text. */
 export function cellText(entry: Entry): string {
-  return commandText(entry) || noopText
+  return isBare(entry) ? '' : commandText(entry) || noopText
 }
 
 export function isSession(text: string): boolean {

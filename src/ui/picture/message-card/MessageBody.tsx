@@ -120,10 +120,8 @@ interface ComparedCellProps {
 /** Every entry is pale here, because the card compares entries and says nothing about their commitment. */
 function ComparedCell({ cell, isPrevious }: ComparedCellProps) {
   const spec = usePicture()
-  const textOf = (entry: Entry) => {
-    if (entry.type === 'noop' && entry.term <= spec.bareTerm) return ''
-    return entry.type === 'configuration' && spec !== usualSpec ? 'members' : cellText(entry)
-  }
+  const textOf = (entry: Entry) =>
+    entry.type === 'configuration' && spec !== usualSpec ? 'members' : cellText(entry)
   if (cell === null) return null
   if (typeof cell === 'string') return <span className={styles.missing}>{cell}</span>
   const { term, entry } = cell

@@ -35,7 +35,7 @@ async function pictureOf(before: string, after = '', sentence = 'Look.') {
   const slot = (id: string) => world.servers[serverId(id)] ?? expect.fail(`no ${id}`)
   const cells = (id: string) =>
     Array.from({ length: lastIndex(logOf(slot(id))) }, (_, i) =>
-      entryText(Object.values(world.servers), slot(id), i + 1, spec.bareTerm),
+      entryText(Object.values(world.servers), slot(id), i + 1),
     )
   const name = (id: string) =>
     spokenOnSlide(world, serverId(id), spec, { from: 0, before: null }).replaceAll('\u00a0', ' ')

@@ -7,8 +7,6 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
   if (step === undefined) return usualSpec
   const servers = serversOf(lesson.scenario)
   const opensWithChange = lesson.opening.some(({ statement }) => statement?.type === 'conf')
-  const declared = servers.flatMap(({ log }) => log)
-  const isBare = declared.every(({ put }) => put === null)
   const has = (type: 'write' | 'recording') =>
     lesson.scenario.lines.some(({ statement }) => statement?.type === type)
   return {
@@ -24,7 +22,6 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     clientLines: has('recording') ? undefined : Math.min(2, clientsOf(lesson).size),
     hasWrites: has('write') || has('recording'),
     votersRoom: opensWithChange ? servers.map(({ id }) => id).join(' ').length : 0,
-    bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }
 }
 

@@ -95,7 +95,8 @@ export function EntryPanel({ server, index }: EntryPlace) {
 }
 
 function askedBy(entry: Entry): readonly (readonly [string, string | number])[] {
-  if (entry.type === 'noop') return [['created by', 'the leader, when it was elected (§8)']]
+  if (entry.type === 'noop')
+    return entry.isBare === true ? [] : [['created by', 'the leader, when it was elected (§8)']]
   if (entry.type === 'configuration') {
     return [['configuration', describeConfiguration(entry.configuration)]]
   }

@@ -96,7 +96,7 @@ function ghostsOf(
   const all = Array.from({ length: read }, (_, i) => entryAt(log, logIndex(first + i))).flatMap(
     (entry) => {
       if (entry === undefined) return []
-      return { ...ghostText(entry, spec), term: spec.parts.has('terms') ? entry.term : null }
+      return { ...ghostText(entry), term: spec.parts.has('terms') ? entry.term : null }
     },
   )
   const chosen = all.toSorted((a, b) => Number(a.isQuiet) - Number(b.isQuiet)).slice(0, most)
@@ -113,10 +113,8 @@ function ghostsOf(
   return { ghosts, lines: [ghosts.length > 1 ? 'were at' : 'was at', indexes] }
 }
 
-function ghostText(entry: Entry, { bareTerm }: PictureSpec): CellText {
-  const isBare = entry.type === 'noop' && entry.term <= bareTerm
-  const text = isBare ? '' : fitText(cellText(entry), maxCommandLength)
-  return { text, isQuiet: !isCommand(entry) }
+function ghostText(entry: Entry): CellText {
+  return { text: fitText(cellText(entry), maxCommandLength), isQuiet: !isCommand(entry) }
 }
 
 /** The indexes that the ghosts after the rows had, such as `4–12`. Empty if there are none. */
@@ -156,13 +154,13 @@ export function piecesOf(
       pieces.push({ ...plain, type: 'snapshot', first: 1, last: row.snapshotIndex, text })
     } else if (index > lastIndex(row.log)) {
       const lost = row.lost && entryAt(row.lost, logIndex(index))
-      if (lost) pieces.push({ ...one, ...ghostText(lost, spec), type: 'ghost' })
+      if (lost) pieces.push({ ...one, ...ghostText(lost), type: 'ghost' })
       else pieces.push({ ...one, type: 'empty' })
     } else {
       const retryOf = retries.get(index)
       const entry = entryAt(row.log, logIndex(index))
       const textIn = (room: number): CellText => {
-        const text = entryText(slots, { ...row.slot, log: row.log }, index, spec.bareTerm, room)
+        const text = entryText(slots, { ...row.slot, log: row.log }, index, room)
         return {
           text: retryOf === undefined ? text : `${text} again`,
           short: shortText(entry, retryOf !== undefined),

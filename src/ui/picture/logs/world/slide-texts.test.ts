@@ -44,18 +44,19 @@ it.each([
   ['members', [configurationOf([s1, s2, s4])]],
   ['members', [three]],
 ])('a cell calls the last configuration entry "%s"', (text, configurations) => {
-  expect(entryText([], slotWith(configurations.map(change)), configurations.length, 0)).toBe(text)
+  expect(entryText([], slotWith(configurations.map(change)), configurations.length)).toBe(text)
 })
 
 it('a server that joins learns what its first entry changed from the others', () => {
   const joining = slotWith([change(four)], [])
-  expect(entryText([joining], joining, 1, 0)).toBe('members')
-  expect(entryText([slotWith([change(four)])], joining, 1, 0)).toBe('+S4 voter')
+  expect(entryText([joining], joining, 1)).toBe('members')
+  expect(entryText([slotWith([change(four)])], joining, 1)).toBe('+S4 voter')
 })
 
-it('names a no-op only after the bare terms', () => {
-  const slot = slotWith([{ type: 'noop', term: term(2) }])
-  expect([1, 2].map((bareTerm) => entryText([], slot, 1, bareTerm))).toEqual(['no-op', ''])
+it('names a no-op only if a leader has made it', () => {
+  const noop: Entry = { type: 'noop', term: term(2) }
+  const slot = slotWith([noop, { ...noop, isBare: true }])
+  expect([1, 2].map((index) => entryText([], slot, index))).toEqual(['no-op', ''])
 })
 
 it.each<[string, boolean, Entry | undefined]>([
@@ -110,5 +111,5 @@ it('a write to an absent key reads as a put, unless the key may be there', () =>
   const command = encodeCommand({ type: 'operation', client, serial: 1, lowest: 0, operation })
   const create: Entry = { type: 'command', term: term(1), command }
   const slot = slotWith([create, create])
-  expect([1, 2].map((index) => entryText([], slot, index, 0))).toEqual(['x=1', 'x=1 if new'])
+  expect([1, 2].map((index) => entryText([], slot, index))).toEqual(['x=1', 'x=1 if new'])
 })

@@ -78,19 +78,18 @@ export function notesColumn(world: World | null, parts: Parts): NotesColumn {
 }
 
 /**
- * The text of a cell, with what the rest of the log adds to it. `bareTerm` is that of the picture's spec. `log` is
- * given if it is not the slot's own.
+ * The text of a cell, with what the rest of the log adds to it. `log` is given
+ * if it is not the slot's own.
  */
 export function entryText(
   slots: readonly ServerSlot[],
   slot: ServerSlot & { readonly log?: Log },
   index: number,
-  bareTerm: number,
   room = maxCommandLength,
 ): string {
   const log = slot.log ?? logOf(slot)
   const entry = entryAt(log, logIndex(index))
-  if (entry === undefined || (entry.type === 'noop' && entry.term <= bareTerm)) return ''
+  if (entry === undefined) return ''
   if (entry.type !== 'configuration') {
     const text = fitText(cellText(entry), room)
     return mayFindKey(log, index) ? `${text} if new` : text

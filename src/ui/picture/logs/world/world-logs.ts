@@ -1,5 +1,12 @@
 import { describeEntry } from '../../../../core/explain/operation-words'
-import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../../core/raft/index'
+import {
+  entryAt,
+  isBare,
+  lastIndex,
+  logIndex,
+  termAt,
+  type Entry,
+} from '../../../../core/raft/index'
 import { partitionOf } from '../../../../core/world/partition'
 import { currentTermOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
@@ -283,7 +290,7 @@ function labelOf(context: CellContext, piece: Piece, entry: Entry, cell: Cell): 
   const words = [
     `${row.id}, index ${index}`,
     spec.parts.has('terms') && `term ${entry.term}`,
-    describeEntry(entry),
+    !isBare(entry) && describeEntry(entry),
     isOverwritten(row, index)
       ? `${row.id} has applied another entry here`
       : spec.parts.has('commit') && state,
