@@ -50,6 +50,20 @@ export const demos: readonly Demo[] = [
     words: 'network split brain',
   },
   {
+    name: 'who-can-win',
+    title: 'Who can win?',
+    question: 'The logs differ. Does the longest one win?',
+    lesson: 'figure-7',
+    words: 'election restriction up-to-date',
+  },
+  {
+    name: 'log-repair',
+    title: 'A log is repaired',
+    question: 'What happens to entries that the new leader doesn’t have?',
+    lesson: 'conflict-repair',
+    words: 'conflict nextindex backtracking',
+  },
+  {
     name: 'retry',
     title: 'A retry that runs once',
     question: 'A client sends its command again. Does it count twice?',
