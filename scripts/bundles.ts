@@ -39,6 +39,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   whatIf: [...commonPages.run, talk, 'ui/app/sharing/open-saved-page.ts'],
   scenario: [...link, 'ui/app/sharing/open-scenario.ts', 'ui/picture/stage/world/StepMarks.tsx'],
   chaos: [...sandbox, ...link, 'ui/playground/chaos/start-chaos.ts'],
+  board: [...sandbox, ...link, 'ui/app/sharing/open-board.ts'],
   demos: ['ui/app/demos/DemosPage.tsx'],
   edit: ['ui/course/editor/LessonEditor.tsx'],
   exam: ['ui/course/exam/ExamPage.tsx'],

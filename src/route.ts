@@ -98,7 +98,8 @@ export interface WorkshopPage {
 /** A link that is being opened. The page of its run then takes its place. */
 export interface LinkPage {
   readonly page: 'link'
-  readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos' | 'demo' | 'whatIf' | 'opened'
+  readonly kind:
+    'run' | 'rule' | 'file' | 'scenario' | 'chaos' | 'board' | 'demo' | 'whatIf' | 'opened'
   /** The whole fragment. `playground/debug/` reads and writes the fields of its query. */
   readonly link: string
 }
@@ -206,6 +207,7 @@ const pages: {
     mode: 'debug',
     parse({ fragment, path, query }) {
       if (demoIn(fragment) !== null) return { page: 'link', kind: 'demo', link: fragment }
+      if (path === 'board') return { page: 'link', kind: path, link: fragment }
       if (query === null) return null
       if (path === 'scenario' || path === 'chaos')
         return { page: 'link', kind: path, link: fragment }

@@ -1,8 +1,9 @@
 import { RequestError } from '../../core/lib/request-error'
 import type { World } from '../../core/world/world'
 import type { Board } from '../../runtime/board/board'
+import { boardTextIn } from '../../runtime/board/board-link'
 import { worldOf } from '../../runtime/board/board-world'
-import { checkBoard } from '../../runtime/board/check-board'
+import { acceptedBoard, checkBoard } from '../../runtime/board/check-board'
 import type { BranchLabel, Debugger } from '../debug/debugger'
 
 /**
@@ -13,6 +14,13 @@ export async function runBoard(cluster: Debugger, board: Board, source?: World):
   const problem = checkBoard(board)
   if (problem !== null) throw new RequestError(problem.sentence)
   await cluster.beginBranch(worldOf(board, source), boardLabel(cluster.freeName('edited logs')))
+}
+
+/** The same for a board's address. */
+export async function runBoardLink(cluster: Debugger, link: string): Promise<void> {
+  const read = acceptedBoard(boardTextIn(link) ?? '')
+  if (read.type === 'bad') throw new RequestError(read.sentence)
+  await runBoard(cluster, read.board)
 }
 
 export function boardLabel(name: string): BranchLabel {

@@ -17,6 +17,7 @@ export function titleOfRun(address: string, shownName: string | null): string {
   const kind = page?.page === 'link' ? page.kind : null
   if (kind === 'rule') return `Without the rule ${fieldOf(link, 'rule')}`
   if (kind === 'scenario') return 'A shared scenario'
+  if (kind === 'board') return 'A board'
   if (kind === 'chaos') return 'Chaos'
   if (kind === 'opened') return 'An opened file'
   const name = readName(fieldOf(link, 'name'))

@@ -8,14 +8,12 @@ import {
   configurationOf,
   entriesBetween,
   entryAt,
-  isVoter,
   lastIndex,
   logAfter,
   logIndex,
   snapshotOf,
   term,
   termAt,
-  type Configuration,
   type Entry,
   type Log,
   type Snapshot,
@@ -34,7 +32,15 @@ import {
   scenarioHeader,
   slotWithDisk,
 } from '../scenario/run/first-world'
-import { maxBoardEntries, serverOfRow, termOf, type Board, type BoardRow } from './board'
+import {
+  highestTerm,
+  maxBoardEntries,
+  serverOfRow,
+  termOf,
+  type Board,
+  type BoardRow,
+} from './board'
+import { checkBoard } from './check-board'
 
 /** A long log is cut to so many columns, which leaves room to lengthen it. */
 const usualColumns = 40
@@ -43,7 +49,8 @@ const usualColumns = 40
  * The logs, terms, votes and crashes of a world. Throws a RequestError that says why if it can't be a board.
  *
  * Behind a snapshot or in a long log, the board begins after a committed entry. A server that lacks this entry gets an
- * empty row, as if it had just been sent the snapshot.
+ * empty row, as if it had just been sent the snapshot. Learners, spares and removed servers become voters. If they
+ * could then help to win an old term again, all servers are put into the highest term.
  */
 export function boardOf(world: World): Board {
   const slots = slotsInOrder(world)
@@ -56,22 +63,20 @@ export function boardOf(world: World): Board {
     throw new RequestError(
       `These logs can’t be edited, because more than ${maxBoardEntries} of their entries are not committed.`,
     )
-  const configuration = whole && committedConfiguration(world, whole)
   const rows = slots.map((slot): BoardRow => {
     const { log, currentTerm, votedFor } = stateOf(slot)
     const voted = slots.findIndex(({ id }) => id === votedFor)
-    // It becomes a voter here. In the term that it has stayed in, it could help to win an old term again.
-    const isOutsider = configuration !== undefined && !isVoter(configuration, slot.id)
-    const isBehindSnapshot = before > 0 && currentTerm === 0
-    const hasOwnTerm = !isOutsider && !isBehindSnapshot
     return {
       log: termsAfter(before, log, whole?.log ?? log),
-      term: hasOwnTerm ? currentTerm : null,
-      vote: hasOwnTerm && voted >= 0 ? serverOfRow(voted) : null,
+      term: currentTerm,
+      vote: voted >= 0 ? serverOfRow(voted) : null,
       isDown: slot.status === 'down' || slot.status === 'refused',
     }
   })
-  return withoutImpliedTerms({ first: before + 1, rows })
+  const board: Board = { first: before + 1, rows }
+  const raised = inHighestTerm(board)
+  const needsRaise = checkBoard(board) !== null && checkBoard(raised) === null
+  return withoutImpliedTerms(needsRaise ? raised : board)
 }
 
 /**
@@ -133,14 +138,6 @@ function fullestState({ servers, committed }: World): State | undefined {
     .toSorted((a, b) => indexOf(a.snapshot) - indexOf(b.snapshot))[0]
 }
 
-function committedConfiguration(world: World, { log, snapshot }: State): Configuration {
-  const entries = entriesBetween(log, logIndex(log.baseIndex + 1), world.committed.index)
-  const changed = entries.findLast((entry) => entry.type === 'configuration')
-  const hasOwn = snapshot !== null && snapshot.configuration.voters.length > 0
-  const first = hasOwn ? snapshot.configuration : configurationOf(world.header.servers)
-  return changed?.configuration ?? first
-}
-
 /** The terms of a log after a committed index. `whole` has those that this log has compacted. */
 function termsAfter(before: number, log: Log, whole: Log): readonly number[] {
   const at = logIndex(before)
@@ -151,12 +148,18 @@ function termsAfter(before: number, log: Log, whole: Log): readonly number[] {
   return indexes.map((index) => termAt(log, index) ?? termAt(whole, index) ?? log.baseTerm)
 }
 
+function inHighestTerm(board: Board): Board {
+  const highest = highestTerm(board)
+  const rows = board.rows.map((row) =>
+    row.term === highest ? row : { ...row, term: null, vote: null },
+  )
+  return { ...board, rows }
+}
+
 /** If the newest entry gives the highest term, that term need not be written, and so follows the edits. */
 function withoutImpliedTerms(board: Board): Board {
-  const unset = { ...board, rows: board.rows.map((row) => ({ ...row, term: null })) }
-  const [row] = unset.rows
-  const implied = row === undefined ? 0 : termOf(unset, row)
-  if (board.rows.some((each) => (each.term ?? 0) > implied)) return board
+  const implied = highestTerm({ ...board, rows: board.rows.map((row) => ({ ...row, term: null })) })
+  if (highestTerm(board) > implied) return board
   const rows = board.rows.map((each) => (each.term === implied ? { ...each, term: null } : each))
   return { ...board, rows }
 }

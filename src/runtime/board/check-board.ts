@@ -9,6 +9,7 @@ import {
   type Board,
   type BoardRow,
 } from './board'
+import { parseBoard, type ParsedBoard } from './board-text'
 
 export interface BoardProblem {
   readonly sentence: string
@@ -37,6 +38,13 @@ export function checkBoard(board: Board): BoardProblem | null {
     inAnyRow(voteForStranger) ??
     inAnyRow(secondWin)
   )
+}
+
+/** The board of a text, unless the text can't be read or `checkBoard` refuses it. */
+export function acceptedBoard(text: string): ParsedBoard {
+  const parsed = parseBoard(text)
+  const problem = parsed.type === 'ok' ? checkBoard(parsed.board) : null
+  return problem === null ? parsed : { type: 'bad', sentence: problem.sentence }
 }
 
 type RowCheck = (board: Board, own: BoardRow, row: number) => BoardProblem | null

@@ -2,7 +2,7 @@ import { count } from '../../../core/explain/words'
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
 import { RequestError } from '../../../core/lib/request-error'
 import { newWorld } from '../../../core/world/new-world'
-import { serversOf } from '../../../core/world/queries'
+import { logOf, serversOf } from '../../../core/world/queries'
 import { replayFrom, type Recorded } from '../../../core/world/replay'
 import { recordedFrom } from '../../../runtime/recording/cut-run'
 import type { World } from '../../../core/world/world'
@@ -46,12 +46,14 @@ export async function lessonOf(
   const run = isLong ? await inSlices(withoutQuiet(whole)) : whole
   const { story: told, last } = await inSlices(storyOfRun(run), (part) => onProgress(part / 2))
   const story = isDetailed ? inDetail(told) : told
-  const lastStep = story.at(-1)?.event
+  const first = firstEventOf(run.header)
+  // Logs that were set up are worth a slide before anything happens.
+  const hasLogs = Object.values(last.servers).some((slot) => logOf(slot).entries.size > 0)
+  const lastStep = story.at(-1)?.event ?? (hasLogs ? first : undefined)
   if (lastStep === undefined)
     throw new RequestError('Nothing has happened in this run yet, so there is no lesson to make.')
   const end = Math.min(last.count, lastStep + limits.laterEvents)
-  let start = Math.max(firstEventOf(run.header), end - limits.events)
-  for (; start < lastStep; start = Math.ceil((start + lastStep) / 2)) {
+  for (const start of startsBetween(Math.max(first, end - limits.events), lastStep)) {
     const part = await inSlices(partOf(run, start, end))
     const recording = await recordingLines(part, (done) => onProgress((1 + done) / 2))
     if (recording === null) continue
@@ -68,6 +70,12 @@ export async function lessonOf(
     if (!isTooLong(text)) return { text, leftOut }
   }
   throw new RequestError('The servers of this run hold too much data for a lesson.')
+}
+
+/** The events at which a lesson may begin: the earliest, and then each time half of the way to the last step. */
+function startsBetween(earliest: number, lastStep: number): readonly number[] {
+  const next = Math.ceil((earliest + lastStep) / 2)
+  return next < lastStep ? [earliest, ...startsBetween(next, lastStep)] : [earliest]
 }
 
 /** Folds a run in slices. Returns its story, with the invariants that it breaks, and its last world. */

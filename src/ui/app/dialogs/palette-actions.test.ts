@@ -37,6 +37,12 @@ describe('what can be done, by name', () => {
       ],
       why: 'the tools’ menus are found',
     },
+    { text: 'figure 6', expected: ['Board: Figure 6'], why: 'so are the paper’s logs' },
+    {
+      text: 'who can win board 8',
+      expected: ['Board: Figure 8 (c)', 'Board: Figure 8 (e)'],
+      why: 'also by their question',
+    },
     { text: 'chaos', expected: ['Run chaos'], why: 'so is chaos' },
     { text: 'load 10 puts/s', expected: ['Load: 10 puts/s'], why: 'and load' },
     {

@@ -2,6 +2,8 @@ import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { lessonFiles, readLesson, type LessonFile } from '../../../course/lesson/course'
 import { demos, type Demo } from '../../../playground/demos/demos'
+import { boardLink } from '../../../runtime/board/board-link'
+import { exampleBoards } from '../../../runtime/board/examples'
 import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
 import { demoLink, lessonPage, tracePage, workshopPage, type PageName } from '../../../route'
@@ -27,7 +29,7 @@ const sandboxPages: readonly PageName[] = ['sandbox', 'debug']
 const presentedPages: readonly PageName[] = [...sandboxPages, 'lesson', 'exam']
 
 /**
- * All actions that apply now: first for time and the page, then for each server, each link, the cluster, each branch, each demo and each lesson.
+ * All actions that apply now: first for time and the page, then for each server, each link, the cluster, each branch, each demo, each example board and each lesson.
  * Those on the whole cluster are there even if they don't apply, so that the search can say why.
  */
 export function paletteActions(
@@ -59,6 +61,7 @@ export function paletteActions(
     ...(world === null ? [] : serverAndLinkOffers(world)),
     ...branches.flatMap((branch) => named(actions.branch, branch)),
     ...onAnyPage(demos.flatMap(demoOffers)),
+    ...onAnyPage(exampleBoards.flatMap(boardOffers)),
     ...onAnyPage(lessonFiles.flatMap(lessonOffers)),
   ].filter((offer) => offer.whyNot === null || ofCluster.includes(offer))
 }
@@ -153,6 +156,11 @@ function lessonOffers(file: LessonFile): readonly NamedOffer[] {
 function demoOffers({ name, title, question, words = '' }: Demo): readonly NamedOffer[] {
   const open = goes(`Demo: ${title}`, { page: 'link', kind: 'demo', link: demoLink(name) })
   return named({ open }, null, { open: `${name} ${question.toLowerCase()} ${words}` })
+}
+
+function boardOffers({ name, board }: (typeof exampleBoards)[number]): readonly NamedOffer[] {
+  const open = goes(`Board: ${name}`, { page: 'link', kind: 'board', link: boardLink(board) })
+  return named({ open }, null, { open: 'example paper logs who can win? what is safe?' })
 }
 
 /** Only the inspector reads the event's record, so the search can't offer a replay without it. */

@@ -17,7 +17,7 @@ import { problemText, useRequest } from '../../parts/use-request'
 import { shownSlideStore } from '../../picture/slide/shown-slide'
 import { firstExtent, shownNow, type Extent } from '../../playground/sharing/shared-from'
 import { OpenButton } from './OpenButton'
-import { offerOfPage, type PageOffer } from './page-offer'
+import { offerOfDraft, offerOfPage, type PageOffer } from './page-offer'
 import own from './ShareDialog.module.css'
 import { ShareExports } from './ShareExports'
 import { ShareExtent } from './ShareExtent'
@@ -40,9 +40,12 @@ function ShareForm({ onClose }: FormProps) {
 }
 
 function SharePage({ page }: { readonly page: Page }) {
+  const { viewStore } = useStores()
   const offer = useAsync<PageOffer>([], async () => {
     try {
-      return await offerOfPage(page)
+      const ofPage = await offerOfPage(page)
+      const { boardText } = viewStore.getState()
+      return ofPage.type === 'run' && boardText !== null ? offerOfDraft(boardText) : ofPage
     } catch (error) {
       return { type: 'nothing', sentence: problemText(error) }
     }
@@ -55,6 +58,7 @@ function SharePage({ page }: { readonly page: Page }) {
       {offer.type !== 'nothing' && (
         <LinkField label="Link" link={`${location.origin}${location.pathname}${offer.fragment}`} />
       )}
+      {offer.type === 'board' && <EmbedFold fragment={offer.fragment} />}
       {offer.type === 'lesson' && <ShareStep fragment={offer.fragment} />}
     </>
   )

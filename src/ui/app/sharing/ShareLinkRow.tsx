@@ -3,6 +3,7 @@ import { useId } from 'react'
 import { maxLinkLength } from '../../../runtime/recording/run-link'
 import { longest } from '../../../runtime/recording/shared-run'
 import { sizeText } from '../../../runtime/recording/size-text'
+import { shortLinkOf } from '../../../playground/board/short-link'
 import { withWords } from '../../../playground/sharing/scenario-link'
 import { maxLinkEvents, shareWithoutQuiet } from '../../../playground/sharing/share-run'
 import { panelOf } from '../../../playground/store/navigate'
@@ -16,7 +17,13 @@ import { useAsync } from '../../parts/use-async'
 import { problemText, useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import own from './ShareDialog.module.css'
-import { eventsIn, sharedFrom, type Extent, type Shown } from '../../playground/sharing/shared-from'
+import {
+  eventsIn,
+  lastEventOf,
+  sharedFrom,
+  type Extent,
+  type Shown,
+} from '../../playground/sharing/shared-from'
 
 /** The title and the note for the reader, as they stand in their fields. */
 export type TypedWords = Readonly<Record<'title' | 'note', string>>
@@ -148,8 +155,11 @@ function useShareLink(shown: Shown, extent: Extent): ShareLink {
   async function make(onProgress: (done: number) => void): Promise<ShareLink> {
     const most = extent === 'both' ? maxLinkEvents : maxEvents
     if (eventsIn(shown, extent) > most) return { type: 'made', link: null }
-    const run = await sharedFrom(stores, shown, extent, onProgress)
-    const fragment = await shareWithoutQuiet(run, onProgress)
+    const last = lastEventOf(shown, extent)
+    const short = extent === 'both' ? null : await shortLinkOf(stores.cluster, shown.branch, last)
+    const fragment =
+      short ??
+      (await shareWithoutQuiet(await sharedFrom(stores, shown, extent, onProgress), onProgress))
     const view = stores.viewStore.getState()
     return { type: 'made', link: fragment === null ? null : addressOf(fragment, view) }
   }

@@ -69,6 +69,8 @@ async function load(
       return openFileLink(link, stores, onProgress)
     case 'scenario':
       return (await import('./open-scenario')).openScenarioLink(link, stores)
+    case 'board':
+      return (await import('./open-board')).openBoardLink(link, stores)
     case 'chaos':
       await (await import('../../playground/chaos/start-chaos')).openChaosLink(link, stores)
       // With its branch, because a reload or the Back button must not start it again.

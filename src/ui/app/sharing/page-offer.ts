@@ -11,6 +11,8 @@ import {
   type TracePage,
   type WorkshopPage,
 } from '../../../route'
+import { boardLink } from '../../../runtime/board/board-link'
+import { acceptedBoard } from '../../../runtime/board/check-board'
 
 /** What Share offers on a page. */
 export type PageOffer =
@@ -18,6 +20,8 @@ export type PageOffer =
   | { readonly type: 'run' }
   /** The address of a lesson's step, and the step as files. */
   | { readonly type: 'lesson'; readonly fragment: string; readonly sentence: string }
+  /** The address of the board in the editor, which has no run yet. */
+  | { readonly type: 'board'; readonly fragment: string; readonly sentence: string }
   /** Only a link. The sentence says what it opens. */
   | { readonly type: 'link'; readonly fragment: string; readonly sentence: string }
   /** The sentence says why not, and what to do instead. */
@@ -56,6 +60,19 @@ export function offerOfPage<Name extends PageName>(
 ): ReturnType<Offering<Name>> {
   const offering: Offering<Name> = offers[page.page]
   return offering(page)
+}
+
+/** While the editor is open, the screen shows its board and not the run behind it. */
+export function offerOfDraft(boardText: string): PageOffer {
+  const read = acceptedBoard(boardText)
+  if (read.type === 'bad')
+    return { type: 'nothing', sentence: `These logs can’t be shared yet. ${read.sentence}` }
+  return {
+    type: 'board',
+    fragment: boardLink(read.board),
+    sentence:
+      'The link opens the logs in the editor, with their terms and without their commands. For a picture, a lesson or a test, first choose Run from here.',
+  }
 }
 
 function linkTo(page: Page, what: string): PageOffer {
