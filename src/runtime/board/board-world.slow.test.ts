@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { describeEntry } from '../../core/explain/operation-words'
 import { get } from '../../core/lib/persistent-map'
 import { searchSeeds } from '../../core/lib/testing/search-size'
-import { entriesOf, serverId } from '../../core/raft/index'
+import { entriesOf, lastIndex, serverId } from '../../core/raft/index'
 import { logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 import { openSimulatedCluster } from '../cluster/simulated/simulated-cluster'
@@ -12,7 +12,7 @@ import { scenarioHeader } from '../scenario/run/first-world'
 import { startScenario } from '../scenario/run/run'
 import { drawWorld } from '../sim/clockless/draw-world'
 import { runClockless } from '../sim/clockless/run'
-import { boardOfLogs } from './board'
+import { boardOfLogs, maxBoardEntries } from './board'
 import { printBoard } from './board-text'
 import { boardOf, worldOf } from './board-world'
 import { checkBoard } from './check-board'
@@ -58,15 +58,20 @@ it('refuses logs with too many entries that are not committed', async () => {
   expect(() => boardOf(source)).toThrow('more than 50 of their entries are not committed')
 })
 
+function uncommitted({ servers, committed }: World): number {
+  return Math.max(...Object.values(servers).map((slot) => lastIndex(logOf(slot)))) - committed.index
+}
+
 it('makes an accepted board of any moment of a fuzzed run, and Raft is safe from there', () => {
   for (const seed of searchSeeds({ usual: 60, nightly: 2000 })) {
     const worlds: World[] = []
     runClockless(drawWorld(seed), { seed, watch: ({ applied }) => worlds.push(applied.world) })
-    for (const source of worlds.filter((_, i) => i % 20 === 0)) {
+    const editable = worlds.filter((world) => uncommitted(world) <= maxBoardEntries)
+    for (const source of editable.filter((_, i) => i % 20 === 0)) {
       const board = boardOf(source)
       expect(checkBoard(board)?.sentence, `${seed}\n${printBoard(board)}`).toBeUndefined()
     }
-    const source = worlds[Math.floor(worlds.length / 2)] ?? expect.fail()
+    const source = editable[Math.floor(editable.length / 2)] ?? expect.fail()
     // The fuzzer names its clients by the count, and these must not be the clients of the first run.
     const first: World = { ...worldOf(boardOf(source), source), count: source.count }
     expect(runClockless(first, { seed, length: 100 }).finding, `seed ${seed}`).toBeNull()
