@@ -1,4 +1,5 @@
 import { capital, listed } from '../../core/explain/words'
+import { whoCanWin, type Candidacy } from '../../core/outlook/who-can-win'
 import type { RaftNode, ServerId } from '../../core/raft/index'
 import { askLines, pickLines, type Choice, type Exercise, type Random } from './exercise'
 import {
@@ -90,7 +91,7 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
   const down = variant === 0 ? random.pick(fiveServers) : null
   const cluster = redeclare(randomHistory(random), (id) => (id === down ? 'down=true' : ''))
   const running = [...cluster.nodes.keys()]
-  const elections = running.map((id) => tryElection(cluster, id))
+  const elections = electionsIn(cluster)
   const winners = elections.filter(({ hasWon }) => hasWon).map(({ id }) => id)
   if (winners.length === running.length) return null
   const longest = running
@@ -137,9 +138,15 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
   }
 }
 
-function tryElection(cluster: ScriptedCluster, id: ServerId) {
+/** For each running server of a cluster that was just declared: its result in words, and a run that shows it. */
+function electionsIn(cluster: ScriptedCluster) {
+  return whoCanWin(cluster.first).map((candidacy) => electionOf(cluster, candidacy))
+}
+
+function electionOf(cluster: ScriptedCluster, { server: id, canWin: hasWon, ballots }: Candidacy) {
   const run = forkCluster(cluster)
-  const { hasWon, voters } = elect(run, id)
+  elect(run, id)
+  const voters = ballots.flatMap(({ voter, isGranted }) => (isGranted ? [voter] : []))
   const log = logTerms(cluster, id)
   const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listed(voters)}`
   const result = `${id}’s log ends with entry ${log.length} of term ${log.at(-1)}. With that log ${id} gets ${votes}, so it ${hasWon ? 'wins' : 'loses'}.`
@@ -151,7 +158,7 @@ function tryElection(cluster: ScriptedCluster, id: ServerId) {
 /** Can these logs occur? The core makes one of them. Each of the others breaks a different rule. */
 export function logsExercise(random: Random): Exercise | null {
   const cluster = redeclare(randomHistory(random))
-  const elections = fiveServers.map((id) => tryElection(cluster, id))
+  const elections = electionsIn(cluster)
   const losers = elections.filter(({ hasWon }) => !hasWon)
   if (losers.length === 0) return null
   const loser = random.pick(losers)

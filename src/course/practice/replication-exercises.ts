@@ -85,7 +85,7 @@ export function appendExercise(random: Random, variant: number): Exercise | null
   const cluster = redeclare(randomHistory(random))
   const leader = random.pick(fiveServers)
   const follower = random.pick(fiveServers.filter((id) => id !== leader))
-  if (!elect(cluster, leader).hasWon) return null
+  if (!elect(cluster, leader)) return null
   write(cluster, leader)
   route(
     cluster,
@@ -189,7 +189,7 @@ export function commitExercise(random: Random, variant: number): Exercise | null
   const history = randomHistory(random)
   const leader = random.pick(fiveServers)
   const inherited = logTerms(history, leader).length
-  if (inherited > 5 || !elect(history, leader).hasWon) return null
+  if (inherited > 5 || !elect(history, leader)) return null
   const cluster = redeclare(history, (id) => `commit=1${id === leader ? ' role=leader' : ''}`)
   const own = [1, 2, 3].map((count) => inherited + count)
   const reach = new Map(fiveServers.map((id) => [id, random.integer(0, 1) * random.pick(own)]))

@@ -10,6 +10,7 @@ import {
   type ServerId,
 } from '../../core/raft/index'
 import { serverNames } from '../../core/world/bounds'
+import type { World } from '../../core/world/world'
 import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
 import { parseScenario } from '../../runtime/scenario/language/parse'
 import { codeOf, type MessageCode } from '../../runtime/scenario/language/pattern'
@@ -21,6 +22,8 @@ import type { Random } from './exercise'
  * many situations for one question. Each action is also written down as the scenario line that repeats it.
  */
 export interface ScriptedCluster {
+  /** The cluster as it was declared. */
+  readonly first: World
   /** The servers that run. */
   readonly nodes: Map<ServerId, RaftNode>
   queue: RaftMessage[]
@@ -40,16 +43,16 @@ export function declareCluster(settings: readonly string[], hasSpare = false): S
   ]
   const parsed = parseScenario(lines.join('\n'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
-  const slots = Object.values(firstWorld(parsed.scenario, defaultScenarioOptions).servers)
-  const nodes = slots.flatMap(({ id, server }) =>
+  const first = firstWorld(parsed.scenario, defaultScenarioOptions)
+  const nodes = Object.values(first.servers).flatMap(({ id, server }) =>
     server === null ? [] : [[id, server.raft] as const],
   )
-  return { nodes: new Map(nodes), queue: [], reads: [], lines }
+  return { first, nodes: new Map(nodes), queue: [], reads: [], lines }
 }
 
 /** A copy on which something can be tried. Its lines begin empty. */
-export function forkCluster({ nodes, queue }: ScriptedCluster): ScriptedCluster {
-  return { nodes: new Map(nodes), queue: [...queue], reads: [], lines: [] }
+export function forkCluster({ first, nodes, queue }: ScriptedCluster): ScriptedCluster {
+  return { first, nodes: new Map(nodes), queue: [...queue], reads: [], lines: [] }
 }
 
 export function nodeOf({ nodes }: ScriptedCluster, id: ServerId): RaftNode {
@@ -115,20 +118,13 @@ export function route(
     for (const message of chosen) step(cluster, message.to, { type: 'receive', message })
 }
 
-/** Runs an election that leaves all logs as they are. The voters include the candidate. */
-export function elect(
-  cluster: ScriptedCluster,
-  candidate: ServerId,
-): { readonly hasWon: boolean; readonly voters: readonly ServerId[] } {
+/** Runs an election that leaves all logs as they are. Returns whether the candidate has won. */
+export function elect(cluster: ScriptedCluster, candidate: ServerId): boolean {
   timeout(cluster, candidate)
   route(cluster, 'deliver', 'RV')
   route(cluster, 'deliver', 'RVR')
   route(cluster, 'drop', 'AE')
-  const voters = [...cluster.nodes.values()].filter(({ votedFor }) => votedFor === candidate)
-  return {
-    hasWon: nodeOf(cluster, candidate).role.type === 'leader',
-    voters: voters.map(({ id }) => id),
-  }
+  return nodeOf(cluster, candidate).role.type === 'leader'
 }
 
 function step(cluster: ScriptedCluster, id: ServerId, input: RaftInput): void {
@@ -152,7 +148,7 @@ export function randomHistory(random: Random): ScriptedCluster {
   const cluster = declareCluster(fiveServers.map(() => 'term=1 vote=S1 log=1 commit=1'))
   for (let terms = random.integer(3, 4); terms > 0; terms--) {
     const leader = random.pick(fiveServers)
-    if (!elect(cluster, leader).hasWon) continue
+    if (!elect(cluster, leader)) continue
     for (let writes = random.integer(1, 3); writes > 0; writes--) {
       if (logTerms(cluster, leader).length >= 6) break
       write(cluster, leader)
