@@ -37,6 +37,7 @@ const raftParts = [
   ['`debug`', 'src/playground/api/raft-debug.ts', 'interface RaftDebug '],
   ['`state()`', 'src/playground/api/snapshot.ts', 'interface RaftState '],
   ['`state().servers[i]`', 'src/playground/api/server-state.ts', 'interface ServerState '],
+  ['`outlook()`', 'src/playground/api/outlook.ts', 'interface RaftOutlook '],
 ] as const
 
 it.each([

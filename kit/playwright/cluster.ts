@@ -2,6 +2,7 @@ import { test, type Page } from '@playwright/test'
 
 import { actionNames, type Actions, type Commands } from '../../src/playground/api/requests-by-name'
 import type { Done } from '../../src/playground/api/commands'
+import type { RaftOutlook } from '../../src/playground/api/outlook'
 import type { RaftState } from '../../src/playground/api/snapshot'
 import type { ClientResult } from '../../src/core/client/client'
 import type { RequestResult } from '../../src/runtime/cluster/cluster'
@@ -99,6 +100,8 @@ export interface Cluster
   reload(): Promise<void>
   /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time is paused. */
   open(source: string): Promise<void>
+  /** Who can win, and what is safe, as from `raft.outlook()`. */
+  outlook(): Promise<RaftOutlook>
   /** A link to this moment, which opens in any copy of the playground. */
   address(): Promise<string>
   /** What was done so far, as a test with this kit. */
@@ -195,6 +198,7 @@ function plainClusterIn(watched: Watched): Cluster {
       await call(page, 'open', [source])
       if (await page.evaluate(() => window.raft.where().isPast)) await call(page, 'fork', [])
     },
+    outlook: () => page.evaluate(() => window.raft.outlook()),
     address: () => call(page, 'address', []),
     asTest: () => call(page, 'asTest', []),
     story: (events = 100) =>

@@ -44,6 +44,7 @@ export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun
     version: shown().version,
     ask: forwarded((api) => api.ask),
     state: () => shown().state(),
+    outlook: () => shown().outlook(),
     where: () => shown().where(),
     event: (kind) => shown().event(kind),
     until: (...given) => call(() => until(...given)),
