@@ -1,9 +1,8 @@
 import {
-  firstIndexOfTermAt,
-  lastIndex,
+  entriesOf,
   logIndex,
   term,
-  termAt,
+  type Entry,
   type Log,
   type Position,
   type Term,
@@ -19,13 +18,16 @@ const origin: Position = { index: logIndex(0), term: term(0) }
 
 /** The last position of each term among the entries that a log holds. */
 export function termEndsOf(log: Log): readonly Position[] {
+  return termEndsAfter(log.baseIndex, entriesOf(log))
+}
+
+/** The same for entries that follow an index. */
+export function termEndsAfter(before: number, entries: readonly Entry[]): readonly Position[] {
   const ends: Position[] = []
-  let index = lastIndex(log)
-  while (index > log.baseIndex) {
-    ends.push({ index, term: termAt(log, index) ?? log.baseTerm })
-    index = logIndex(firstIndexOfTermAt(log, index) - 1)
-  }
-  return ends.reverse()
+  entries.forEach(({ term }, place) => {
+    if (term !== entries[place + 1]?.term) ends.push({ index: logIndex(before + place + 1), term })
+  })
+  return ends
 }
 
 export function tipOf(path: Path): Position {
@@ -89,6 +91,10 @@ export function sharedBy([first = [], ...others]: readonly Path[]): Path {
 /** A follower's path once it has accepted a single entry that it lacked. This may make it less up-to-date. */
 export function afterOneEntry(follower: Path, leader: Path): Path {
   return through(leader, sharedLength(follower, leader) + 1)
+}
+
+export function hasFallingTerms(path: Path): boolean {
+  return path.some(({ term }, place) => term < (path[place - 1]?.term ?? 0))
 }
 
 /** Whether two paths hold the same entry after they have parted, which Log Matching forbids. */

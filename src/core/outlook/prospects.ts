@@ -9,13 +9,14 @@ import type {
 } from '../raft/index'
 import type { MessageId } from '../server/messages'
 import { flightsOf } from '../world/flight'
-import type { World } from '../world/world'
+import type { InFlight, World } from '../world/world'
 import type { Electorate } from './electorate'
 import {
   afterOneEntry,
   compareTips,
   continued,
   holds,
+  termEndsAfter,
   through,
   tipOf,
   withEntryOf,
@@ -50,7 +51,8 @@ export function prospectsOf(
   present: Present,
   electorate: Electorate,
 ): readonly Prospect[] {
-  const deliveries = flightsOf(world).flatMap(({ id, message, isStray }): Delivery[] => {
+  const flights = flightsOf(world)
+  const deliveries = flights.flatMap(({ id, message, isStray }): Delivery[] => {
     const hasEntries = message.type === 'AppendEntries' && message.entries.length > 0
     return hasEntries || message.type === 'InstallSnapshot' ? [{ id, message, isStray }] : []
   })
@@ -67,8 +69,9 @@ export function prospectsOf(
     const open = prospects.filter((prospect) => prospect.term <= term)
     const led = contenders
       .filter(({ currentTerm }) => currentTerm === term)
-      .filter((node) => node.role.type === 'leader' || mayWin(world, node, open, electorate))
-      .flatMap((node) => ledBy(node, open))
+      .flatMap((node) =>
+        node.role.type === 'leader' ? ledBy(node, open) : wonBy(node, open, flights, electorate),
+      )
     const delivered = open.flatMap((prospect) => afterMessages(prospect, inTerm, present))
     prospects = distinct([...prospects, ...delivered, ...led])
   }
@@ -86,49 +89,62 @@ function firstProspect(world: World, { server, place, term, vote, path }: Versio
   return { ...state, steps: isCrashNeeded ? [{ type: 'loseWrite', server, term: -1 }] : [] }
 }
 
-/** Whether a candidate's votes, with those in flight and those that it can still get, are enough. */
-function mayWin(
-  world: World,
-  { id, role, currentTerm }: RaftNode,
+/**
+ * The logs that a candidate can give itself and others, if it can still win its term. Nearly always it can do the same
+ * after a new election. The exception is a vote that is in flight from a voter whose log has become newer since. So
+ * there is a plan only for the candidate's own log, and only if the votes that were given are enough.
+ */
+function wonBy(
+  node: RaftNode,
   open: readonly Prospect[],
+  flights: readonly InFlight[],
   { voters, needed }: Electorate,
-): boolean {
+): Prospect[] {
+  const { id, role, currentTerm } = node
   const own = open.find(({ server }) => server === id)?.path ?? []
-  const isInFlight = (voter: ServerId) =>
-    flightsOf(world).some(
-      ({ message }) =>
-        message.type === 'RequestVoteResponse' &&
-        message.voteGranted &&
-        message.term === currentTerm &&
-        message.from === voter &&
-        message.to === id,
-    )
-  const mayGrant = ({ term, vote, path }: Prospect) =>
-    (term < currentTerm || vote === null || vote === id) && compareTips(path, own) <= 0
-  const grants = voters.filter(
-    (voter) =>
-      (role.type === 'candidate' && role.votes[voter] === true) ||
-      open.some((prospect) => prospect.server === voter && mayGrant(prospect)) ||
-      isInFlight(voter),
+  const grants = flights.filter(
+    ({ message, to }) =>
+      to === id &&
+      message.type === 'RequestVoteResponse' &&
+      message.voteGranted &&
+      message.term === currentTerm,
   )
-  return grants.length >= needed
+  const hasGranted = (voter: ServerId) =>
+    (role.type === 'candidate' && role.votes[voter] === true) ||
+    grants.some(({ from }) => from === voter)
+  const mayGrant = (voter: ServerId) =>
+    open.some(
+      ({ server, term, vote, path }) =>
+        server === voter &&
+        (term < currentTerm || vote === null || vote === id) &&
+        compareTips(path, own) <= 0,
+    )
+  if (voters.filter((voter) => hasGranted(voter) || mayGrant(voter)).length < needed) return []
+  const isWon = voters.filter(hasGranted).length >= needed && !grants.some(({ isStray }) => isStray)
+  const counting = grants.map(({ id: message }): TimedStep => ({
+    type: 'deliver',
+    server: id,
+    message,
+    term: currentTerm,
+  }))
+  return ledBy(node, open).map((prospect) => {
+    const { server, steps } = prospect
+    const isPlanned = isWon && server === id && steps !== null
+    return { ...prospect, steps: isPlanned ? [...counting, ...steps] : null }
+  })
 }
 
-/**
- * The logs that a leader can give itself and others. A candidate's have no plan: it can nearly always do the same
- * after a new election.
- */
-function ledBy({ id, role, currentTerm: term }: RaftNode, open: readonly Prospect[]): Prospect[] {
+/** The logs that a leader can give itself and others. */
+function ledBy({ id, currentTerm: term }: RaftNode, open: readonly Prospect[]): Prospect[] {
   const own = open.find(({ server }) => server === id)
   if (own === undefined) return []
-  const planned = (steps: readonly PlanStep[]) => (role.type === 'leader' ? steps : null)
   const followers = open
     .filter(({ server, path }) => server !== id && !holds(path, tipOf(own.path)))
     .flatMap((follower) =>
       [afterOneEntry(follower.path, own.path), own.path].map((path) => {
         const { server } = follower
         const step = { type: 'replicate', server, leader: id, index: tipOf(path).index } as const
-        return moved(follower, term, path, planned([step]))
+        return moved(follower, term, path, [step])
       }),
     )
   if (tipOf(own.path).term === term) return followers
@@ -137,7 +153,7 @@ function ledBy({ id, role, currentTerm: term }: RaftNode, open: readonly Prospec
   const cut = open
     .filter(({ server, path }) => server !== id && holds(path, tipOf(own.path)))
     .map((follower) => moved(follower, term, longer, null))
-  return [...followers, moved(own, term, longer, planned([{ type: 'append', server: id }])), ...cut]
+  return [...followers, moved(own, term, longer, [{ type: 'append', server: id }]), ...cut]
 }
 
 /** The shortest and the longest log that the messages of one term can give a server. */
@@ -160,7 +176,7 @@ function afterMessages(
 function afterMessage(
   before: Prospect,
   { id, message, isStray }: Delivery,
-  { compacted }: Present,
+  { compacted, committed }: Present,
 ): Prospect | null {
   const steps = isStray
     ? null
@@ -168,8 +184,9 @@ function afterMessage(
   if (message.type === 'InstallSnapshot') {
     const last = { index: message.lastIncludedIndex, term: message.lastIncludedTerm }
     if (holds(before.path, last)) return null
-    const known = holds(before.path, tipOf(compacted)) ? before.path : compacted
-    const path = continued(through(known, Math.min(last.index - 1, tipOf(compacted).index)), [last])
+    // A snapshot holds only committed entries. Where the path has a gap, it may name a later term than the snapshot.
+    const earlier = through(committed, last.index).filter(({ term }) => term < last.term)
+    const path = continued(earlier, [last])
     return moved(before, message.term, path, message.offset === 0 && message.done ? steps : null)
   }
   // Compacted entries match every leader's log, and a path may not know their terms.
@@ -177,7 +194,8 @@ function afterMessage(
   const isCompacted = message.prevLogIndex < base.index && holds(before.path, base)
   const previous = isCompacted ? base : previousOf(message)
   if (!holds(before.path, previous)) return null
-  const path = continued(through(before.path, previous.index), termEndsIn(message))
+  const ends = termEndsAfter(message.prevLogIndex, message.entries)
+  const path = continued(through(before.path, previous.index), ends)
   return holds(before.path, tipOf(path)) ? null : moved(before, message.term, path, steps)
 }
 
@@ -185,14 +203,6 @@ function previousOf(message: Delivery['message']): Position {
   return message.type === 'AppendEntries'
     ? { index: message.prevLogIndex, term: message.prevLogTerm }
     : { index: logIndex(0), term: termOf(0) }
-}
-
-function termEndsIn({ entries, prevLogIndex }: AppendEntries): readonly Position[] {
-  const ends: Position[] = []
-  for (const [place, { term }] of entries.entries())
-    if (term !== entries[place + 1]?.term)
-      ends.push({ index: logIndex(prevLogIndex + place + 1), term })
-  return ends
 }
 
 function moved(

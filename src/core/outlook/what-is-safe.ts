@@ -6,7 +6,16 @@ import type { World } from '../world/world'
 import { electLoser } from './elect-loser'
 import { electorateOf, haveBegunAlike, type Electorate } from './electorate'
 import { isPlayable, keptBy, losingOpenings, type Opening } from './openings'
-import { compareTips, holds, meetAgain, sharedBy, termEndsOf, tipOf, type Path } from './path'
+import {
+  compareTips,
+  hasFallingTerms,
+  holds,
+  meetAgain,
+  sharedBy,
+  termEndsOf,
+  tipOf,
+  type Path,
+} from './path'
 import type { PlanStep } from './plan-step'
 import { isInGap, presentOf, type Present } from './present'
 import { prospectsOf } from './prospects'
@@ -112,6 +121,7 @@ function isRuleOff({ rules, servers }: World): boolean {
 
 function isDamaged({ servers }: World, { versions }: Present): boolean {
   if (Object.values(servers).some(isDiskDamaged)) return true
+  if (versions.some(({ path }) => hasFallingTerms(path))) return true
   return versions.some((one, place) =>
     versions.slice(place + 1).some((other) => meetAgain(one.path, other.path)),
   )

@@ -5,6 +5,7 @@ import { emptyMap } from '../../../core/lib/persistent-map'
 import { seedOf } from '../../../core/lib/seed-of'
 import { micros, runningTimers, type Micros, type ServerId } from '../../../core/raft/index'
 import { missedBy } from '../../../core/server/catch-up'
+import { normalDisk } from '../../../core/server/disk-fault'
 import { defaultLinks, isServer } from '../../../core/server/links'
 import { messageId, type ClientId, type ClientResponse } from '../../../core/server/messages'
 import { ownTime, worldTime } from '../../../core/server/own-clock'
@@ -53,13 +54,15 @@ export function newExecution(first: World, watch: Execution['watch']): Execution
   return execution
 }
 
-/** Pauses time, repairs links and thaws servers, since from here on the schedule alone decides what is late or lost. */
+/** Pauses time, repairs links and full disks, and thaws servers, since from here on the schedule alone decides what is late or lost. */
 export function takeControl(execution: Execution): void {
   pause(execution)
   const { at, links, servers } = execution.world
   if (links !== defaultLinks)
     fold(execution, { type: 'links', links: { ...defaultLinks, version: links.version + 1 }, at })
   for (const slot of Object.values(servers)) {
+    if (slot.diskSetting?.isFull === true)
+      fold(execution, { type: 'disk', server: slot.id, ...normalDisk, at })
     if (slot.status === 'frozen') fold(execution, { type: 'thaw', server: slot.id, at })
     if (slot.status === 'starting') boot(execution, slot, false)
     else if (slot.server?.failure != null) crash(execution, slot)

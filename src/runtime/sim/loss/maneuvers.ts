@@ -2,10 +2,10 @@ import { assert } from '../../../core/lib/assert'
 import {
   lastIndex,
   lastPosition,
-  logIndex,
   micros,
   termAt,
   type RaftNode,
+  type RaftOptions,
   type ServerId,
 } from '../../../core/raft/index'
 import { clientId, type Message, type MessageId } from '../../../core/server/messages'
@@ -87,27 +87,31 @@ function catchUpWithTerm(execution: Execution, id: ServerId, highest: number): v
 }
 
 function campaign(execution: Execution, id: ServerId): void {
-  const running = Object.values(execution.world.servers).filter(({ server }) => server !== null)
   outwaitLeaders(execution)
-  let from = execution.sent.length
+  const from = execution.sent.length
   step(execution, id, [{ type: 'timeout', timer: 'election' }])
+  askAll(execution, id, 'PreVote', from)
+  askAll(execution, id, 'RequestVote', from)
+}
+
+/** Delivers the requests that were sent since `from`, and then their answers. */
+function askAll(
+  execution: Execution,
+  id: ServerId,
+  type: 'PreVote' | 'RequestVote',
+  from: number,
+): void {
+  const requests = execution.sent
+    .slice(from)
+    .filter(({ receive }) => receive.messageType === type && isUp(execution, receive.to))
+    .map(({ receive }) => receive)
   // The highest term answers first, so that the candidate doesn't win a term below it.
-  const asked = running.toSorted((a, b) => currentTermOf(b) - currentTermOf(a))
-  for (const request of ['PreVote', 'RequestVote'] as const) {
-    const requests = execution.sent
-      .slice(from)
-      .filter(({ flying }) => flying.message.type === request)
-    from = requests.length === 0 ? from : execution.sent.length
-    const term = nodeOf(execution, id).currentTerm
-    const byTerm = asked.flatMap((slot) => requests.filter(({ flying }) => flying.to === slot.id))
-    const answered = execution.sent.length
-    for (const { receive } of byTerm) step(execution, receive.to, [receive])
-    for (const { receive, flying } of execution.sent.slice(answered))
-      if (receive.to === id && flying.message.type === `${request}Response`)
-        step(execution, id, [receive])
-    if (nodeOf(execution, id).role.type === 'follower' && nodeOf(execution, id).currentTerm > term)
-      return
-  }
+  const termOf = (voter: ServerId) => nodeOf(execution, voter).currentTerm
+  requests.sort((a, b) => termOf(b.to) - termOf(a.to))
+  const answered = execution.sent.length
+  for (const request of requests) step(execution, request.to, [request])
+  for (const { receive } of execution.sent.slice(answered))
+    if (receive.to === id) step(execution, id, [receive])
 }
 
 /** With pre-vote or stickiness, a server helps no candidate for a while after it has heard from a leader. */
@@ -143,9 +147,8 @@ export function replicate(
   restart(execution, follower)
   const { log, currentTerm } = nodeOf(execution, leader)
   const isDone = () => {
-    const own = nodeOf(execution, follower).log
-    const term = termAt(log, logIndex(index))
-    return own.baseIndex >= index || (term !== null && termAt(own, logIndex(index)) === term)
+    const { role } = nodeOf(execution, leader)
+    return role.type === 'leader' && (role.progress[follower]?.matchIndex ?? 0) >= index
   }
   if (index < lastIndex(log)) sendSingleEntries(execution)
   const isWanted = (message: Message) =>
@@ -188,6 +191,15 @@ function sendSingleEntries(execution: Execution): void {
   const { flow, maxEntries, maxAppendBytes } = execution.world.options
   if (maxAppendBytes === 1 || (flow && maxEntries === 1)) return
   const options = flow ? { maxEntries: 1 } : { maxAppendBytes: 1 }
+  execute(execution, { id: execution.moveId + 1, type: 'configure', options })
+}
+
+/** Undoes `sendSingleEntries`, if that was needed. */
+export function restoreBatches(execution: Execution, before: RaftOptions): void {
+  const { maxEntries, maxAppendBytes } = before
+  const now = execution.world.options
+  if (now.maxEntries === maxEntries && now.maxAppendBytes === maxAppendBytes) return
+  const options = { maxEntries, maxAppendBytes }
   execute(execution, { id: execution.moveId + 1, type: 'configure', options })
 }
 

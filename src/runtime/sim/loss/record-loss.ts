@@ -12,12 +12,21 @@ import {
 } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import { flightsOf } from '../../../core/world/flight'
-import { logOf, placedOf } from '../../../core/world/queries'
+import { currentTermOf, logOf, placedOf } from '../../../core/world/queries'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import { newExecution, pause, takeControl, type Execution } from '../clockless/execution'
 import { recordingOf } from '../clockless/recording'
-import { append, crash, deliver, elect, nodeOf, replicate, restart } from './maneuvers'
+import {
+  append,
+  crash,
+  deliver,
+  elect,
+  nodeOf,
+  replicate,
+  restart,
+  restoreBatches,
+} from './maneuvers'
 
 /**
  * The records of a run that continues from this world and loses the entry: a leader without it is elected, overwrites
@@ -32,8 +41,16 @@ export function recordLoss(first: World, entry: Position): readonly WorldRecord[
   // Taking control makes each server take a step, which would complete its write.
   for (const { type, server } of plan) if (type === 'loseWrite') crash(execution, server)
   takeControl(execution)
-  for (const step of plan) carryOut(execution, step)
-  overwrite(execution, last.server, entry)
+  // A single voter leads before its term is durable. If it forgets that term, the entry is gone, and its next election
+  // would only make another one with the same index and term.
+  if (Object.values(execution.world.servers).every((slot) => currentTermOf(slot) < entry.term)) {
+    restart(execution, last.server)
+  } else {
+    for (const step of plan.slice(0, -1)) carryOut(execution, step)
+    restoreBatches(execution, first.options)
+    carryOut(execution, last)
+    overwrite(execution, last.server, entry)
+  }
   const { world, records } = execution
   const recording = recordingOf({ first, last: world, records, moves: [] })
   return [...dropsOfUnused(first, records), ...recording]
