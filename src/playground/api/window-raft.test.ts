@@ -41,6 +41,19 @@ it('tells events in the words of the screen', async () => {
   expect(told.join('\n')).toContain('both logs end at index 0 in term 0')
 })
 
+it('says who can win and what is safe at the moment that is shown', async () => {
+  const raft = await pausedRaft()
+  const elected = raft.where().event
+  while (raft.state().servers.some(({ commitIndex }) => commitIndex === 0)) await raft.step()
+  const entry = { index: 1, term: 1 }
+  expect(raft.outlook().entries).toEqual([{ ...entry, fate: 'safe' }])
+  await raft.crash('S3')
+  expect(raft.outlook().canWin).toEqual(['S1', 'S2'])
+  await raft.goTo(elected)
+  const entries = [{ ...entry, fate: 'canBeLost' }]
+  expect(raft.outlook()).toEqual({ canWin: ['S1', 'S2', 'S3'], entries })
+})
+
 describe('a command', () => {
   it('resolves once it is done', async () => {
     const result = done({ type: 'ok', value: null })
