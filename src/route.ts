@@ -505,9 +505,10 @@ export function fragmentIn(text: string): string | undefined {
   return fragment.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
 }
 
-/** The page that shows the run of a link: the story, unless the link names another panel. */
+/** The page that shows the run of a link: the story, or a board's answers, unless the link names another panel. */
 export function pageOfRun(link: string): PageNamed<'debug'> {
-  return debugPage(debugTabs.find((tab) => tab === fieldOf(link, 'panel')) ?? 'story', link)
+  const usual = splitAddress(link).path === 'board' ? 'outlook' : 'story'
+  return debugPage(debugTabs.find((tab) => tab === fieldOf(link, 'panel')) ?? usual, link)
 }
 
 export function debugPage(tab: DebugTab = 'next', link: string | null = null): PageNamed<'debug'> {

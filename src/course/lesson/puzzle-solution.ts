@@ -65,7 +65,7 @@ async function replay(lesson: Lesson, goal: Goal, codes: readonly string[]): Pro
   for (const code of codes) {
     const move = boardMoves(attempt.world(), lesson).find((each) => each.code === code)
     if (move?.request == null) {
-      impossible = `The board has no move “${code.slice(0, 8)}” after step ${moments.length - 1}.`
+      impossible = `The puzzle has no move “${code.slice(0, 8)}” after step ${moments.length - 1}.`
       break
     }
     await attempt.make(numberWrite(move.request, lesson, attempt))
