@@ -12,7 +12,6 @@ import { flightsOf } from '../world/flight'
 import type { InFlight, World } from '../world/world'
 import type { Electorate } from './electorate'
 import {
-  afterOneEntry,
   compareTips,
   continued,
   holds,
@@ -42,7 +41,7 @@ interface Delivery {
 
 /**
  * What today's leaders, candidates, messages and unfinished writes can make of each log. A server's term only grows,
- * so the terms are taken in order. Of the logs that one term can give a server, only the shortest and the longest are
+ * so the terms are taken in order. Of the logs that one term's messages can give a server, only the shortest and the longest are
  * kept: no other can vote for more candidates, or win with other entries. The first prospect of a server is its
  * state of today.
  */
@@ -134,26 +133,24 @@ function wonBy(
   })
 }
 
-/** The logs that a leader can give itself and others. */
+/**
+ * A leader can append an entry, and give others its log, which may let them accept a message in flight. It can also
+ * send a part of its log. That matters only if it can win again, and then `safePrefix` allows for it.
+ */
 function ledBy({ id, currentTerm: term }: RaftNode, open: readonly Prospect[]): Prospect[] {
   const own = open.find(({ server }) => server === id)
   if (own === undefined) return []
+  const tip = tipOf(own.path)
   const followers = open
-    .filter(({ server, path }) => server !== id && !holds(path, tipOf(own.path)))
-    .flatMap((follower) =>
-      [afterOneEntry(follower.path, own.path), own.path].map((path) => {
-        const { server } = follower
-        const step = { type: 'replicate', server, leader: id, index: tipOf(path).index } as const
-        return moved(follower, term, path, [step])
-      }),
-    )
-  if (tipOf(own.path).term === term) return followers
+    .filter(({ server, path }) => server !== id && !holds(path, tip))
+    .map((follower) => {
+      const { server } = follower
+      const step = { type: 'replicate', server, leader: id, index: tip.index } as const
+      return moved(follower, term, own.path, [step])
+    })
+  if (tip.term === term) return followers
   const longer = withEntryOf(own.path, term)
-  // A follower with more entries than the leader loses them only to a new entry.
-  const cut = open
-    .filter(({ server, path }) => server !== id && holds(path, tipOf(own.path)))
-    .map((follower) => moved(follower, term, longer, null))
-  return [...followers, moved(own, term, longer, [{ type: 'append', server: id }]), ...cut]
+  return [...followers, moved(own, term, longer, [{ type: 'append', server: id }])]
 }
 
 /** The shortest and the longest log that the messages of one term can give a server. */

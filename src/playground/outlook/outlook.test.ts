@@ -121,7 +121,7 @@ describe('what is safe in a run', () => {
     ['a snapshot of a later term does not',
       `${led}crash S3\ncrash S1\nrestart S1\ntimeout S2\nsettle\nhb S2\nsettle\nsnapshot S1\nsnapshot S2`, { compacted: '1:1' }],
     ['a snapshot in flight may reach further than its sender has compacted',
-      `${three}opt noop=true tail=1\ntimeout S1\ndeliver RV\ndeliver RVR\ncrash S3\nsettle\nput A x=1 @S1\nsettle\ntimeout S2\nsettle\nsnapshot S2\nrestart S3\nhb S2\ndeliver AE S2>S3\ndeliver AER S3>S2`,
+      `${three}opt noop=true tail=2\ntimeout S1\ndeliver RV\ndeliver RVR\ncrash S3\nsettle\nput A x=1 @S1\nsettle\ntimeout S2\nsettle\nsnapshot S2\nrestart S3\nhb S2\ndeliver AE S2>S3\ndeliver AER S3>S2`,
       { safe: '1:1 2:1 3:2' }],
     ['only committed entries are safe while the members change', `${led}conf S1 S1,S2\ndeliver AE`, { safe: '1:1', membersChanging: '2:1' }],
     ['afterwards the new members decide, and of two each is needed', `${led}conf S1 S1,S2\nsettle\nput A x=1 @S1`, { safe: '1:1 2:1 3:1' }],
