@@ -4,8 +4,8 @@ import { recordLoss } from '../../runtime/sim/loss/record-loss'
 import type { Debugger } from '../debug/debugger'
 
 /**
- * Makes a new branch from the shown moment in which the real core loses the entry, and shows its end. Its story has
- * the way there. Rejects unless `whatIsSafe` says that the entry can be lost.
+ * Makes a new branch from the shown moment in which the real core loses the entry, and shows where it begins.
+ * Rejects unless `whatIsSafe` says that the entry can be lost.
  */
 export async function showLoss(
   cluster: Debugger,
@@ -19,5 +19,5 @@ export async function showLoss(
   if (records === null)
     throw new RequestError(`No run is known that loses entry ${entry.index} of term ${entry.term}.`)
   const fork = await cluster.addFork({ branch, event }, `entry ${entry.index} lost`, records)
-  await cluster.goTo(Infinity, fork)
+  await cluster.goTo(event, fork)
 }

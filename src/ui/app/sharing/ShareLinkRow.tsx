@@ -1,5 +1,6 @@
 import { useId } from 'react'
 
+import { pageOfRun } from '../../../route'
 import { maxLinkLength } from '../../../runtime/recording/run-link'
 import { longest } from '../../../runtime/recording/shared-run'
 import { sizeText } from '../../../runtime/recording/size-text'
@@ -135,7 +136,7 @@ function addressOf(fragment: string, { route, grain }: ViewState): string {
   const panel = panelOf(route)
   const page = `${location.origin}${location.pathname}${route.isPresenting ? '?present' : ''}`
   // The text of a scenario and the report of chaos are not in the link.
-  const isKept = panel !== 'story' && panel !== 'scenario' && panel !== 'chaos'
+  const isKept = panel !== pageOfRun(fragment).tab && panel !== 'scenario' && panel !== 'chaos'
   return `${page}${fragment}${isKept ? `&panel=${panel}` : ''}${grain === 'step' ? '' : `&by=${grain}`}`
 }
 

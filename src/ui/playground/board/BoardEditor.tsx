@@ -3,7 +3,6 @@ import { useEffect, useState, type CSSProperties } from 'react'
 import { whatIsSafe, type EntryFate } from '../../../core/outlook/what-is-safe'
 import { whoCanWin } from '../../../core/outlook/who-can-win'
 import { runBoard } from '../../../playground/board/run-board'
-import { showLoss } from '../../../playground/outlook/show-loss'
 import { saveInEntry } from '../../../playground/store/address'
 import type { Selection } from '../../../playground/store/selection-store'
 import { linkOf } from '../../../route'
@@ -19,6 +18,7 @@ import { useRequest } from '../../parts/use-request'
 import { Fates, Winners } from '../outlook/Answers'
 import outlook from '../outlook/Outlook.module.css'
 import { safeSentence, winnersSentence } from '../outlook/outlook-words'
+import { playLoss } from '../outlook/play-loss'
 import { StopPresenting } from '../screen/StopPresenting'
 import styles from './Board.module.css'
 import { termsOn } from './board-logs'
@@ -55,7 +55,7 @@ export function BoardEditor({ text }: { readonly text: string }) {
   /** With an entry, it goes on to the run that loses it. */
   async function runFromHere(lost?: EntryFate): Promise<void> {
     await runBoard(cluster, board, source)
-    if (lost !== undefined) await showLoss(cluster, lost)
+    if (lost !== undefined) await playLoss(stores, lost)
     viewStore.setState({ selection: null, stage: 'ring' })
     close()
   }

@@ -1,6 +1,5 @@
-import type { ReactNode } from 'react'
+import { useEffect, type ReactNode } from 'react'
 
-import { showLoss } from '../../../playground/outlook/show-loss'
 import { select } from '../../../playground/store/selection-store'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -13,14 +12,21 @@ import { useRequest } from '../../parts/use-request'
 import { useAskedWorld } from '../../picture/logs/outlook/use-asked-world'
 import { Fates, Winners } from './Answers'
 import styles from './Outlook.module.css'
+import { playLoss } from './play-loss'
 
 /** The tab *Outlook*: the two answers for the shown moment, each with its switch. */
 export function OutlookPanel() {
-  const { cluster, viewStore } = useStores()
+  const stores = useStores()
+  const { viewStore } = stores
   const world = useAskedWorld()
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const { run, isBusy, problem } = useRequest()
   const { perform } = usePerform('notice')
+  // An address names this tab, but not its switches.
+  useEffect(() => {
+    const { showsWinners, showsFates } = viewStore.getState()
+    if (!showsWinners && !showsFates) viewStore.setState({ showsWinners: true, showsFates: true })
+  }, [viewStore])
   return (
     <div className={styles.answers}>
       <Question name="showsWinners" title="Who can win?">
@@ -30,7 +36,7 @@ export function OutlookPanel() {
         {world && (
           <Fates
             {...{ world, selection, isBusy }}
-            onShowLoss={(entry) => run(() => showLoss(cluster, entry))}
+            onShowLoss={(entry) => run(() => playLoss(stores, entry))}
           />
         )}
         <Problem text={problem} />

@@ -38,7 +38,16 @@ it('marks each entry’s fate, and shows how the chosen one is lost', async () =
   await user.click(find('[data-entry="S5:2"]'))
   await sees('The entry 2 of term 3 can be lost')
   await press('Show it')
+  await sees('S5 replaces index 2')
+  await one('#play[aria-label=Pause]')
+  await user.keyboard('{End}')
   await becomes(() => find('[data-entry="S5:2"]').title.includes('term 2'), true)
+})
+
+it('has both answers at the address of its tab', async () => {
+  await openApp('#/debug/outlook', { scenario: figure8 })
+  await sees('S1, S2, S3 and S5 can win.')
+  await sees('Entries up to index 1 are safe. 3 entries can be lost.')
 })
 
 it('says why it does not know', async () => {
