@@ -1,5 +1,11 @@
-import { isJoint, isVoter, majority, sameConfiguration, stagingOf } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import {
+  isJoint,
+  isVoter,
+  majority,
+  sameConfiguration,
+  stagingOf,
+  type ServerId,
+} from '../raft/index'
 import { flightsOf } from '../world/flight'
 import type { World } from '../world/world'
 import { holds, through, tipOf } from './path'

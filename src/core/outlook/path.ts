@@ -71,7 +71,7 @@ export function withEntryOf(path: Path, term: Term): Path {
 }
 
 /** How many entries two paths share. */
-export function sharedLength(one: Path, other: Path): number {
+function sharedLength(one: Path, other: Path): number {
   let shared = 0
   for (const [place, end] of one.entries()) {
     const otherEnd = other[place]

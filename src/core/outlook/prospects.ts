@@ -1,11 +1,12 @@
-import { logIndex, term as termOf } from '../raft/index'
-import type {
-  AppendEntries,
-  InstallSnapshot,
-  Position,
-  RaftNode,
-  ServerId,
-  Term,
+import {
+  logIndex,
+  term as termOf,
+  type AppendEntries,
+  type InstallSnapshot,
+  type Position,
+  type RaftNode,
+  type ServerId,
+  type Term,
 } from '../raft/index'
 import type { MessageId } from '../server/messages'
 import { flightsOf } from '../world/flight'
@@ -30,7 +31,7 @@ export interface Prospect extends Pick<Version, 'server' | 'term' | 'vote' | 'pa
   readonly steps: readonly TimedStep[] | null
 }
 
-export type TimedStep = PlanStep & { readonly term: number }
+type TimedStep = PlanStep & { readonly term: number }
 
 interface Delivery {
   readonly id: MessageId

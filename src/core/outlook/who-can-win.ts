@@ -1,7 +1,15 @@
-import { electionRules, isUpToDate, isVoter, lastPosition, votersOf } from '../raft/index'
-import type { Position, Rules, ServerId } from '../raft/index'
-import { hasQuorum } from '../raft/quorum'
-import { mayCampaign } from '../raft/transition'
+import {
+  electionRules,
+  hasQuorum,
+  isUpToDate,
+  isVoter,
+  lastPosition,
+  mayCampaign,
+  votersOf,
+  type Position,
+  type Rules,
+  type ServerId,
+} from '../raft/index'
 import { logOf, placedOf } from '../world/queries'
 import type { ServerSlot, World } from '../world/world'
 

@@ -72,16 +72,15 @@ describe('who can win', () => {
   })
 })
 
-describe('what is safe in a run', () => {
-  const three = 'cluster S1 S2 S3\n'
-  const led = `${three}opt noop=true\ntimeout S1\nsettle\n`
-  const behindLeader = `cluster S1 S2 S3
+const three = 'cluster S1 S2 S3\n'
+const led = `${three}opt noop=true\ntimeout S1\nsettle\n`
+const behindLeader = `cluster S1 S2 S3
     node S1 term=3 vote=S1 log=1 role=leader
     node S2 term=3 vote=S1 log=1,2
     node S3 term=3 vote=S1 log=1,2
     ready`
-  const onlyInFlight = `${behindLeader}\nopt disk=hand\nput A x=1 @S1\ncrash S1`
-  const overwritten = `cluster S1 S2 S3 S4 S5
+const onlyInFlight = `${behindLeader}\nopt disk=hand\nput A x=1 @S1\ncrash S1`
+const overwritten = `cluster S1 S2 S3 S4 S5
     node S1 term=4 vote=S1 log=1,1,4 role=leader
     node S2 term=4 vote=S1 log=1,3
     node S3 term=4 vote=S1 log=1,3
@@ -89,6 +88,7 @@ describe('what is safe in a run', () => {
     node S5 term=4 vote=S1 log=2
     ready`
 
+describe('what is safe in a run', () => {
   // prettier-ignore
   it.each([
     ['an entry is safe before its leader knows it', `${led}put A x=1 @S1\ndeliver AE S1>S2`, { safe: '1:1 2:1' }],
@@ -121,7 +121,7 @@ describe('what is safe in a run', () => {
     ['a snapshot of a later term does not',
       `${led}crash S3\ncrash S1\nrestart S1\ntimeout S2\nsettle\nhb S2\nsettle\nsnapshot S1\nsnapshot S2`, { compacted: '1:1' }],
     ['a snapshot in flight may reach further than its sender has compacted',
-      `${three}opt noop=true tail=2\ntimeout S1\ndeliver RV\ndeliver RVR\ncrash S3\nsettle\nput A x=1 @S1\nsettle\ntimeout S2\nsettle\nsnapshot S2\nrestart S3\nhb S2\ndeliver AE S2>S3\ndeliver AER S3>S2`,
+      `${three}opt noop=true tail=2 backtrack=fast\ntimeout S1\ndeliver RV\ndeliver RVR\ncrash S3\nsettle\nput A x=1 @S1\nsettle\ntimeout S2\nsettle\nsnapshot S2\nrestart S3\nhb S2\ndeliver AE S2>S3\ndeliver AER S3>S2`,
       { safe: '1:1 2:1 3:2' }],
     ['only committed entries are safe while the members change', `${led}conf S1 S1,S2\ndeliver AE`, { safe: '1:1', membersChanging: '2:1' }],
     ['afterwards the new members decide, and of two each is needed', `${led}conf S1 S1,S2\nsettle\nput A x=1 @S1`, { safe: '1:1 2:1 3:1' }],
@@ -129,7 +129,9 @@ describe('what is safe in a run', () => {
   ])('%s', async (_, scenario, fates) => {
     expect(checkedFates(await worldAfter(scenario))).toEqual(fates)
   })
+})
 
+describe('what is safe after a fault', () => {
   it.each([
     ['falling terms', '2,1;2;2', '1:2 2:1'],
     ['logs that meet again', '1,3;2,3;1', '1:1 1:2 2:3'],
