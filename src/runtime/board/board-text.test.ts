@@ -36,6 +36,7 @@ describe('parseBoard', () => {
   it.each([
     ['index: 10 11 12\n3\n3 3 4', 10, [[3], [3, 3, 4]]],
     ['    10 11 12 13\nS1: 3\nS2: 3 3 4', 10, [[3], [3, 3, 4]]],
+    ['Serveur,10.0,11.0\nS1,3\nS2,3,3,4', 10, [[3], [3, 3, 4]]],
     ['10 11 12\n3\n3 3 4', 10, [[3], [3, 3, 4]]],
     ['1 2 3 4 5 6\n1 1 2\n1', 1, [[1, 1, 2], [1]]],
     [
@@ -75,6 +76,9 @@ describe('parseBoard', () => {
     ['1 1\n\n1', 'Line 2 is empty.'],
     ['Figure 7\n(a) 1 1', 'Line 1: “Figure” is no term.'],
     ['S1: 1\nS2: 1 1.5', 'Line 2: “1.5” is no term.'],
+    ['S1,1,1\nTotal,1,1', 'Line 2: “Total” is no term'],
+    ['NaN\t1\t4\n1\t3', 'Line 1: “NaN” is no term'],
+    ['index,10,11\nS1,,3', 'Line 2 has an empty cell before an entry'],
     ['S1: 1 -2', 'Line 1: “-2” is no term.'],
     ['1,1;1,x', 'Part 2: “x” is no term.'],
     ['1,1;1,2\n1', 'Line 1 has several logs.'],

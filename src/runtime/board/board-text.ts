@@ -1,3 +1,4 @@
+import { shortened } from '../../core/explain/words'
 import { RequestError } from '../../core/lib/request-error'
 import { maxServers } from '../../core/world/bounds'
 import { serverOfRow, type Board, type BoardRow } from './board'
@@ -51,7 +52,9 @@ function readBoard(typed: string): Board {
     throw new RequestError(`${tooMany.place} is one too many. A cluster has nine servers at most.`)
   if (lines.length === 0)
     throw new RequestError('Write a log on each line below the indexes, as in “S1: 1 1 4”.')
-  refuseIndents(lines)
+  refuseStrangeNames(lines)
+  // Without a label, the indexes may stand further in because of the column of names.
+  refuseIndents(indexes !== null && hasName(indexes) ? [indexes, ...lines] : lines)
   return { first: indexes === null ? 1 : firstOf(indexes), rows: inOrder(lines) }
 }
 
@@ -118,10 +121,11 @@ function isIndexes(top: BoardLine, others: readonly BoardLine[], isHead: boolean
   if (indexLabel.test(name ?? '')) return true
   if (!countsUp(log)) return false
   if (isHead) return true
-  if (name !== null) return columnLabel.test(name)
+  if (columnLabel.test(name ?? '')) return true
+  if (name !== null && usualName.test(name)) return false
   const rows = others.filter((line) => !isBlank(line))
   if (rows.length === 0) return false
-  if (rows.every(hasName)) return true
+  if (rows.every((row) => hasName(row) && (name === null || !hasOwnName(row)))) return true
   const [start = 0] = log
   if (log.length < 3 || rows.some((row) => row.log.length > log.length)) return false
   if (start > 1 && rows.some((row) => row.log[0] === start)) return false
@@ -145,6 +149,26 @@ function firstOf({ log, place }: BoardLine): number {
   return first
 }
 
+const serverName = /^(?:s|server|node|peer|replica) ?#?(\d+)\b/iu
+const usualName = new RegExp(
+  String.raw`${serverName.source}|leader|follower|candidate|^\(?[a-z\d]\)?$`,
+  'iu',
+)
+
+function hasOwnName({ name }: BoardLine): boolean {
+  return name !== null && !usualName.test(name)
+}
+
+/** Among numbered servers or rows without names, another word is more likely a title or a total than a server. */
+function refuseStrangeNames(lines: readonly BoardLine[]): void {
+  const strange = lines.find(hasOwnName)
+  if (strange === undefined || !lines.some(({ name }) => name === null || serverName.test(name)))
+    return
+  throw new RequestError(
+    `${strange.place}: “${shortened(strange.name ?? '')}” is no term, and the other servers have no such names.`,
+  )
+}
+
 /** Empty cells that all rows begin with are a margin. Those of only some rows are holes. */
 function refuseIndents(lines: readonly BoardLine[]): void {
   const filled = lines.filter(({ log }) => log.length > 0)
@@ -157,7 +181,7 @@ function refuseIndents(lines: readonly BoardLine[]): void {
 function inOrder(lines: readonly BoardLine[]): readonly BoardRow[] {
   const byRow = new Map<number, BoardLine>()
   for (const [i, line] of lines.entries()) {
-    const [, number] = /^(?:s|server|node|peer|replica) ?#?(\d+)\b/iu.exec(line.name ?? '') ?? []
+    const [, number] = serverName.exec(line.name ?? '') ?? []
     const row = number === undefined ? i : Number(number) - 1
     if (row < 0 || row >= maxServers)
       throw new RequestError(`${line.place}: the servers are called S1 to S9.`)

@@ -91,7 +91,8 @@ function takeState(
 }
 
 function readNumber(word: string, place: string): number {
-  if (/^\d{1,9}$/u.test(word)) return Number(word)
+  // A spreadsheet may write 3 as 3.0.
+  if (/^\d{1,9}(?:\.0)?$/u.test(word)) return Number(word)
   if (/^\d+$/u.test(word)) throw new RequestError(`${place}: ${shortened(word)} is too large.`)
   const problem = word === '' ? 'a term is missing' : `“${shortened(word)}” is no term`
   throw new RequestError(`${place}: ${problem}. Write whole numbers, as in “S1: 1 1 4 term=5”.`)
