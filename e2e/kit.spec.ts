@@ -279,6 +279,16 @@ test.describe('with time paused', () => {
     await expect(replay).toHold('x', '1', { on: 'leader' })
   })
 
+  test('a recorded test begins with a board', async ({ cluster, another }) => {
+    await cluster.open('#/board?logs=1,2;1;1')
+    await cluster.timeout('S1')
+    await cluster.stepUntil('count(S.role == leader) > 0')
+    const replay = await another({ speed: 0 })
+    await runRecorded(await cluster.asTest(), replay, expect)
+    const { servers } = await replay.state()
+    expect(servers[0]).toMatchObject({ role: 'leader', term: 3, lastIndex: 2 })
+  })
+
   test('a link is a fixture', async ({ cluster, another }) => {
     await cluster.timeout('S2')
     const other = await another({ run: await cluster.address() })
