@@ -34,6 +34,8 @@ interface FramePanelProps {
   readonly slidePlayer: Player | null
   /** The pages of a small frame, besides the logs. */
   readonly pages: readonly Page[]
+  /** Whether the ring gives way to the logs in a frame that has no room for both. */
+  readonly isAboutLogs?: boolean
   /** The state and effect of the play button, where they differ from the player's. */
   readonly button?: { readonly isPlaying: boolean; readonly toggle: () => void } | undefined
   /** Draws the buttons that lead on, and gets the one that plays. */
@@ -51,7 +53,8 @@ export function FramePanel(props: FramePanelProps) {
   }
   useCommands({ ...player, pause })
   const hasRoom = useMedia('(width >= 35rem) and (height >= 25rem), (height >= 35rem)')
-  const wanted = options.view === 'auto' ? content.view : options.view
+  const usual = props.isAboutLogs === true && !hasRoom ? 'logs' : content.view
+  const wanted = options.view === 'auto' ? usual : options.view
   const isSmall = useMedia(smallFrame)
   const size = useIsFullScreen() ? 'hall' : 'frame'
   const fitsBoth = !isSmall && (hasRoom || options.view === 'both')

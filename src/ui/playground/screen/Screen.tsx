@@ -55,6 +55,7 @@ function Parts() {
   const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const view = useFrameStore(viewStore, (state) => state.stage)
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
+  const showsFates = useFrameStore(viewStore, (state) => state.showsFates)
   const { isReplaying } = usePlayback()
   const isJump = useFrameStore(debugStore, ({ moment }) => moment?.isJump === true && !isReplaying)
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world).length)
@@ -72,7 +73,7 @@ function Parts() {
       <Region name="The time bar" area="foot">
         <Transport size={isPresenting ? 'present' : 'usual'} />
       </Region>
-      <main className={styles.main} style={variables} data-view={view}>
+      <main className={styles.main} style={variables} data-view={view} data-fates={showsFates}>
         <h1 className="vh">Raft playground</h1>
         <Summary />
         {sheet !== null && !isPresenting && <LinkTitle className={styles.title} />}

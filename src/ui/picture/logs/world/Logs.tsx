@@ -87,8 +87,10 @@ export function Logs(props: LogsProps) {
     onKey: useGridKeys(view),
     isBusy,
   }
-  const showsWinners = useFrameStore(viewStore, (state) => state.showsWinners && !isSlide)
-  const isAsked = useFrameStore(viewStore, (state) => state.showsFates && !isSlide)
+  // A demo or a lesson has only the parts that its author has chosen.
+  const isRun = spec.kind === 'run' && !isBare
+  const showsWinners = useFrameStore(viewStore, (state) => isRun && state.showsWinners)
+  const isAsked = useFrameStore(viewStore, (state) => isRun && state.showsFates)
   const showsFates = isAsked || (parts.has('futures') && !spec.isAsking && !isBare)
   const isLoading = before === undefined
   if (!showsWinners && !showsFates) return <LogTable {...table} data-loading={isLoading} />
