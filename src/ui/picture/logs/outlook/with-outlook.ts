@@ -22,7 +22,7 @@ export function votesFor(world: World, { server, ballots }: Candidacy): Count | 
   return countOf(placedOf(slot).configuration, isGranted, 'votes')
 }
 
-/** The logs with a column that says who can win. It takes the place of the other notes and of the values. */
+/** The logs with a column that says who can win. It takes the room of the other notes, the words and the values. */
 export function withWinners(
   model: LogsModel,
   world: World | null,
@@ -44,7 +44,7 @@ export function withWinners(
   return {
     ...model,
     rows: model.rows.map((row) => ({ ...row, ...answerIn(row) })),
-    content: { ...model.content, notesLength, valuesLength: 0, hasTwoNotes: false },
+    content: { ...model.content, notesLength, valuesLength: 0, wordsWidth: 0, hasTwoNotes: false },
     notesTitle: isNarrow ? 'win?' : 'can win?',
   }
 }
