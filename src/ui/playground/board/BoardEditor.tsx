@@ -74,11 +74,11 @@ export function BoardEditor({ text }: { readonly text: string }) {
         <BoardText draft={draft} />
         <div className={`${styles.answers} ${outlook.answers}`}>
           <section aria-label="Who can win?">
-            <h3>Who can win?</h3>
+            <h2>Who can win?</h2>
             {world === null ? noAnswer : <Winners world={world} {...chosen} />}
           </section>
           <section aria-label="What is safe?">
-            <h3>What is safe?</h3>
+            <h2>What is safe?</h2>
             {world === null ? (
               noAnswer
             ) : (
