@@ -110,8 +110,8 @@ const anyBoard: fc.Arbitrary<Board> = fc.record({
   ),
 })
 
-it('reads any board back from its text and from its address', () => {
-  fc.assert(
+it('reads any board back from its text and from its address', async () => {
+  await fc.assert(
     fc.property(anyBoard, (board) => {
       expect(parseBoard(printBoard(board))).toEqual({ type: 'ok', board })
       expect(parseBoard(boardTextIn(boardLink(board)) ?? '')).toEqual({ type: 'ok', board })

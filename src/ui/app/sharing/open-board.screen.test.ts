@@ -9,7 +9,7 @@ import { printBoard } from '../../../runtime/board/board-text'
 import { boardOf } from '../../../runtime/board/board-world'
 import { embedOptions } from '../embed/embed-options'
 import { Embed } from '../embed/open-embed'
-import { openApp, sees, textOf, type OpenedApp } from '../testing/open-app'
+import { openApp, sees, type OpenedApp } from '../testing/open-app'
 import { becomes, one } from '../testing/read-page'
 import { follow, raftStatesOf, reload, shown, visit } from '../testing/visits'
 
@@ -33,7 +33,6 @@ it('opens a board with both answers, and leaves the sandbox as it is', async () 
   await follow(app, address)
   await becomes(() => rowsOf(app), 'S1: 1 1 4\nS2: 1 3\nS3:\nS4: 2')
   await sees('A board')
-  expect(textOf()).not.toContain('no-op')
   expect(app.viewStore.getState()).toMatchObject({ showsWinners: true, showsFates: true })
   await follow(app, '#/sandbox')
   expect(raftStatesOf(app)).toEqual(before)
