@@ -39,12 +39,5 @@ test('an article shows a board, or why it is refused', async ({ page }) => {
   await expect(board.entry('S5', 2)).toContainText('3')
   await board.press('Next')
   await board.expectText(/term 5/u)
-  const refused = page.locator('raft-run').nth(1)
-  await refused.scrollIntoViewIfNeeded()
-  await expect(
-    refused
-      .locator('iframe')
-      .contentFrame()
-      .getByText(/Terms never fall/u),
-  ).toBeVisible()
+  await article.picture(2).expectProblem(/Terms never fall/u)
 })

@@ -36,6 +36,12 @@ export class Framed {
     await expect(this.frame.getByRole('region', { name: 'What happens' })).toContainText(text)
   }
 
+  /** Scrolls to the frame, and waits for the reason why it shows no picture. */
+  async expectProblem(text: RegExp): Promise<void> {
+    await this.element.scrollIntoViewIfNeeded()
+    await expect(this.frame.getByText(text)).toBeVisible()
+  }
+
   server(id: string): Locator {
     const ring = this.frame.getByRole('group', { name: 'Servers' })
     return ring.getByRole('button', { name: new RegExp(`^${id}\\b`) })

@@ -16,7 +16,7 @@ export interface BoardProblem {
   readonly cells: readonly BoardCell[]
 }
 
-export interface BoardCell {
+interface BoardCell {
   readonly row: number
   /** A number is a log index. */
   readonly at: number | 'term' | 'vote'
