@@ -1,4 +1,4 @@
-import { count, listed } from '../../../core/explain/words'
+import { capital, count, listed } from '../../../core/explain/words'
 import type { EntryFate, WhyUnknown } from '../../../core/outlook/what-is-safe'
 import type { Ballot, Candidacy } from '../../../core/outlook/who-can-win'
 import { lastIndex, logIndex, termAt } from '../../../core/raft/index'
@@ -51,10 +51,10 @@ const whyUnknown: Readonly<Record<WhyUnknown, string>> = {
 /** What is known about one entry, and why. */
 export function fateSentence(entry: EntryFate): string {
   const name = `entry ${entry.index} of term ${entry.term}`
-  if (entry.fate === 'safe') return `The ${name} is safe: every future leader has it (§5.4.3).`
+  if (entry.fate === 'safe') return `${capital(name)} is safe: every future leader has it (§5.4.3).`
   if (entry.fate === 'canBeLost')
-    return `The ${name} can be lost: in some future, a leader without it replaces it.`
-  return `It is not known whether the ${name} is safe. ${whyUnknown[entry.whyUnknown ?? 'gaveUp']}`
+    return `${capital(name)} can be lost: in some future, a leader without it replaces it.`
+  return `It is not known whether ${name} is safe. ${whyUnknown[entry.whyUnknown ?? 'gaveUp']}`
 }
 
 /** The end of a log, which is all that a voter compares (§5.4.1). */

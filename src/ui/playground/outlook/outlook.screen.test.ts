@@ -36,7 +36,7 @@ it('marks each entry’s fate, and shows how the chosen one is lost', async () =
   await becomes(() => withFate('canBeLost'), 'S1:2 S1:3 S2:2 S3:2 S5:2')
   expect(withFate('safe')).toBe('S1:1 S2:1 S3:1 S4:1 S5:1')
   await user.click(find('[data-entry="S5:2"]'))
-  await sees('The entry 2 of term 3 can be lost')
+  await sees('Entry 2 of term 3 can be lost')
   await press('Show it')
   await sees('S5 replaces index 2')
   await one('#play[aria-label=Pause]')
