@@ -68,8 +68,19 @@ describe('parseBoard', () => {
     expect(parseBoard(text)).toEqual({ type: 'ok', board: boardOfLogs(rows, first) })
   })
 
+  it.each(['S1 (crashed): 1', 'S1 crashed: 1', 'S1 (down) 1'])('reads the crash in %j', (text) => {
+    expect(parseBoard(text)).toMatchObject({ board: { rows: [{ log: [1], isDown: true }] } })
+  })
+
   it.each([
     ['1 2 3\n1 2\n1', 'Line 1 could be indexes or a log.'],
+    ['10 11\n3\n3 3', 'Line 1 could be indexes or a log.'],
+    ['10 11 12\n3\n3 3 4 4', 'Line 1 could be indexes or a log.'],
+    ['[[1],[1],[2]]', 'Line 1 has several logs.'],
+    ['[1,1],[1,1,2]', 'Line 1 has several logs.'],
+    ['1 1, 1 1 2, 2 2', 'Line 1 has several logs.'],
+    ['S1 (term 5): 1 1', 'Line 1: write a term or a vote after the log'],
+    ['Leader 1 1\nFollower 1  1 1\nFollower 2', 'Line 2: 1 could be part of the name or a term.'],
     ['S1\t1\t\t4\nS2\t1', 'Line 1 has an empty cell before an entry'],
     ['S1\t1\t1\nS2\t\t1', 'Line 2 has an empty cell before an entry'],
     ['S1: 1 - 4', 'Line 1 has an empty cell before an entry'],

@@ -2,7 +2,7 @@ import { shortened } from '../../core/explain/words'
 import { RequestError } from '../../core/lib/request-error'
 import { maxServers } from '../../core/world/bounds'
 import { serverOfRow, type Board, type BoardRow } from './board'
-import { holeError, readLine, type BoardLine } from './read-line'
+import { holeError, readLine, severalLogsError, type BoardLine } from './read-line'
 
 export type ParsedBoard =
   | { readonly type: 'ok'; readonly board: Board }
@@ -53,6 +53,7 @@ function readBoard(typed: string): Board {
   if (lines.length === 0)
     throw new RequestError('Write a log on each line below the indexes, as in “S1: 1 1 4”.')
   refuseStrangeNames(lines)
+  refuseNumberedFollowers(lines)
   // Without a label, the indexes may stand further in because of the column of names.
   refuseIndents(indexes !== null && hasName(indexes) ? [indexes, ...lines] : lines)
   return { first: indexes === null ? 1 : firstOf(indexes), rows: inOrder(lines) }
@@ -88,8 +89,7 @@ function readLines(text: string): Lines {
   const isTitle = hasHead ? !/\d/u.test(top) : !top.includes('\t') && titleLine.test(top)
   const kept = written.slice(isTitle ? 1 : 0).filter(({ line }) => !ruleLine.test(line))
   const read = kept.map(({ line, place }) => {
-    if (/\d[ ,]+\d.*;.*\d/u.test(line))
-      throw new RequestError(`${place} has several logs. Give each log a line of its own.`)
+    if (/\d[ ,]+\d.*;.*\d/u.test(line)) throw severalLogsError(place)
     return { ...readLine(line, place), isSpacing: /^[ ,;]*$/u.test(line) }
   })
   const [head, ...others] = read
@@ -127,13 +127,15 @@ function isIndexes(top: BoardLine, others: readonly BoardLine[], isHead: boolean
   if (rows.length === 0) return false
   if (rows.every((row) => hasName(row) && (name === null || !hasOwnName(row)))) return true
   const [start = 0] = log
-  if (log.length < 3 || rows.some((row) => row.log.length > log.length)) return false
-  if (start > 1 && rows.some((row) => row.log[0] === start)) return false
   const highest = Math.max(...rows.flatMap((row) => row.log))
+  const unclear = `${place} could be indexes or a log. Begin it with “index:” or with “S1:”.`
+  if (log.length < 3 || rows.some((row) => row.log.length > log.length)) {
+    if (log.length > 1 && start > highest) throw new RequestError(unclear)
+    return false
+  }
+  if (start > 1 && rows.some((row) => row.log[0] === start)) return false
   if (start > highest || (log.length > 5 && start + log.length - 1 > highest)) return true
-  throw new RequestError(
-    `${place} could be indexes or a log. Begin it with “index:” or with “S1:”.`,
-  )
+  throw new RequestError(unclear)
 }
 
 function countsUp(numbers: readonly number[]): boolean {
@@ -166,6 +168,17 @@ function refuseStrangeNames(lines: readonly BoardLine[]): void {
     return
   throw new RequestError(
     `${strange.place}: “${shortened(strange.name ?? '')}” is no term, and the other servers have no such names.`,
+  )
+}
+
+/** In `Follower 1 1 1` and `Follower 2 1`, the first numbers may count the followers. */
+function refuseNumberedFollowers(lines: readonly BoardLine[]): void {
+  const followers = lines.filter(({ name }) => name?.toLowerCase() === 'follower')
+  const [first, second] = followers
+  if (first === undefined || second === undefined) return
+  if (!countsUp(followers.map(({ log }) => log[0] ?? Number.NaN))) return
+  throw new RequestError(
+    `${first.place}: ${first.log[0]} could be part of the name or a term. Name the rows as in “S2: 1 1 4”.`,
   )
 }
 

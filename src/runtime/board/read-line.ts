@@ -22,6 +22,11 @@ const blankWord = /^(?:[-–—_.·∅]+|empty|none)$/iu
 export function readLine(text: string, place: string): BoardLine {
   const { name, rest } = splitName(text.replace(/^ *\|/u, ''))
   const { cells, ...state } = takeState(rest, place)
+  if (/\b(?:term|vote)\D*\d/iu.test(name ?? ''))
+    throw new RequestError(
+      `${place}: write a term or a vote after the log, as in “S1: 1 1 term=5”.`,
+    )
+  if (hasSeveralLogs(cells)) throw severalLogsError(place)
   const words = cells.replaceAll(/[[\](){}]/gu, ' ').split(cellBorder)
   const all = words.flatMap((cell) => cell.trim().split(/ +/u))
   const isEntry = (word: string): boolean => word !== '' && !blankWord.test(word)
@@ -35,7 +40,22 @@ export function readLine(text: string, place: string): BoardLine {
     if (!isEntry(word)) throw holeError(place)
     return readNumber(word, place)
   })
-  return { place, name, indent, log, ...state }
+  const isDown = state.isDown || /\b(?:crashed|down)\b/iu.test(name ?? '')
+  return { place, name, indent, log, ...state, isDown }
+}
+
+/** Whether the numbers stand in groups, as in `[1, 1], [1]` or `1 1, 1`. Only `[1][1][4]` is one log. */
+function hasSeveralLogs(cells: string): boolean {
+  const areGroups = (parts: readonly string[]): boolean => {
+    const counts = parts.map((part) => part.match(/[\d.]+/gu)?.length ?? 0).filter((n) => n > 0)
+    return counts.length > 1 && counts.some((n) => n > 1)
+  }
+  const isNested = /\[ *\[/u.test(cells)
+  return isNested || areGroups(cells.split(/[[\](){}]/u)) || areGroups(cells.split(cellBorder))
+}
+
+export function severalLogsError(place: string): RequestError {
+  return new RequestError(`${place} has several logs. Give each log a line of its own.`)
 }
 
 export function holeError(place: string): RequestError {
