@@ -31,6 +31,7 @@ function asks(label: string, name: 'showsWinners' | 'showsFates'): Action<BoardS
 }
 
 async function editLogs(stores: Stores): Promise<void> {
+  if (stores.viewStore.getState().boardText !== null) return
   const [{ boardOf }, { printBoard }] = await Promise.all([
     import('../../runtime/board/board-world'),
     import('../../runtime/board/board-text'),

@@ -71,7 +71,7 @@ export function offerOfDraft(boardText: string): PageOffer {
     type: 'board',
     fragment: boardLink(read.board),
     sentence:
-      'The link opens the logs in the editor, with their terms and without their commands. For a picture, a lesson or a test, first choose Run from here.',
+      'The link opens these logs, with their terms and without their commands. For a picture, a lesson or a test, first choose Run from here.',
   }
 }
 

@@ -68,7 +68,9 @@ export function BoardTable({ draft, selection, onSelect }: BoardTableProps) {
   function onPaste(event: ClipboardEvent, spot: Spot): void {
     event.preventDefault()
     const text = event.clipboardData.getData('text/plain')
-    const parsed = parseBoard(text)
+    // A single row goes here, whichever server it names.
+    const isOneRow = !/[\n;]/u.test(text.trim())
+    const parsed = parseBoard(isOneRow ? text.replace(/^\s*s\d\b/iu, 'S1') : text)
     const [row, ...others] = parsed.type === 'ok' ? parsed.board.rows : []
     if (row !== undefined && others.length === 0) draft.change(withTerms(board, spot, row.log))
     else if (text.trim() !== '') draft.replace(text)
@@ -157,7 +159,7 @@ export function spotOf(board: Board, selection: Selection | null): Spot | null {
 }
 
 /** Where a key leads. A row is typed as it is written: with a space or a comma after each term, and Enter at its end. */
-function spotAfter(key: string, { row, index }: Spot, { first }: Board): Spot | undefined {
+function spotAfter(key: string, { row, index }: Spot, { first, rows }: Board): Spot | undefined {
   const next = { row, index: index + 1 }
   const spots: Readonly<Record<string, Spot>> = {
     ArrowLeft: { row, index: index - 1 },
@@ -166,7 +168,7 @@ function spotAfter(key: string, { row, index }: Spot, { first }: Board): Spot | 
     ',': next,
     ArrowUp: { row: row - 1, index },
     ArrowDown: { row: row + 1, index },
-    Enter: { row: row + 1, index: first },
+    Enter: row + 1 < rows.length ? { row: row + 1, index: first } : { row, index },
     Home: { row, index: first },
     End: { row, index: Infinity },
   }

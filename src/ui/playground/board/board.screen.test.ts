@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { boardActions } from '../../actions/board-actions'
 import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
 import { attributesOf, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
 
@@ -30,7 +31,8 @@ describe('the table of a board', () => {
     ;(await field('Add to S1, index 1')).focus()
     await user.keyboard('5 6 7{Enter}5,8')
     await says('S1 and S2 can win. Entries up to index 1 are safe.')
-    await user.keyboard('{Enter}5 8')
+    await user.keyboard('{Enter}5 8{Enter}')
+    expect(document.activeElement).toBe(await field('Term at S3, index 2'))
     await says('S2 and S3 can win. S2’s entries up to index 2 are safe.')
     expect(text()).toBe('S1: 5 6 7\nS2: 5 8\nS3: 5 8')
     expect(textsOf('[data-notes]')).toEqual(['no, 1 of 3', 'yes, 3 of 3', 'yes, 3 of 3'])
@@ -77,7 +79,7 @@ describe('the table of a board', () => {
   it('takes pasted rows in any cell', async () => {
     const { user } = await openEditor()
     await user.click(await field('Add to S2, index 2'))
-    await user.paste('1\t1')
+    await user.paste('S2\t1\t1')
     await becomes(text, 'S1: 1 vote=S1\nS2: 1 1 1 vote=S1\nS3: 1 vote=S1')
     await user.paste('1\t4\r\n1\r\n')
     await says('S1 can win. All entries are safe.')
@@ -139,6 +141,25 @@ it('keeps a draft through a reload, until it is cancelled', async () => {
   await openApp(null)
   await one('#command-line')
   expect(text()).toBeUndefined()
+})
+
+it('keeps a draft through a reload at an address that opens the editor itself', async () => {
+  const first = await openApp('#/board')
+  await paste(first, 'S1: 7')
+  first.close()
+  await openApp(null)
+  await becomes(text, 'S1: 7')
+})
+
+it('keeps an open draft when the search asks for the editor again', async () => {
+  const app = await openEditor('S1: 7')
+  await boardActions.editLogs.run(app)
+  expect(app.viewStore.getState().boardText).toBe('S1: 7')
+})
+
+it('says what is safe only of the entries after a snapshot', async () => {
+  await openEditor('index: 10\nS1: 3\nS2: 4\nS3: 5')
+  await says('S2 and S3 can win. No entry after index 9 is safe.')
 })
 
 it('is opened from a demo’s “what if”, which it then changes', async () => {

@@ -14,11 +14,14 @@ export function winnersSentence(candidacies: readonly Candidacy[]): string {
 /** `Entries up to index 9 are safe.` The safe entries are always the beginning of one log. */
 export function safeSentence(world: World, fates: readonly EntryFate[]): string {
   const last = fates.findLast(({ fate }) => fate === 'safe')
-  if (fates.length === 0) return 'The logs have no entries.'
-  if (last === undefined)
-    return fates.some(({ fate }) => fate === 'unknown')
-      ? 'No entry is known to be safe.'
-      : 'No entry is safe.'
+  const [first] = fates
+  if (first === undefined) return 'The logs have no entries.'
+  if (last === undefined) {
+    // The entries of a snapshot are not listed.
+    const none = first.index > 1 ? `No entry after index ${first.index - 1}` : 'No entry'
+    const isUnknown = fates.some(({ fate }) => fate === 'unknown')
+    return `${none} is ${isUnknown ? 'known to be safe' : 'safe'}.`
+  }
   if (fates.every(({ fate }) => fate === 'safe')) return 'All entries are safe.'
   const hasOthers = fates.some(({ index, fate }) => index <= last.index && fate !== 'safe')
   const holder = Object.values(world.servers).find(
