@@ -7,6 +7,8 @@ import { logIndex, termAt } from '../../core/raft/index'
 import { apply } from '../../core/world/apply'
 import { leadersOf, logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
+import { boardOfLogs } from '../../runtime/board/board'
+import { checkBoard } from '../../runtime/board/check-board'
 import { drawWorld } from '../../runtime/sim/clockless/draw-world'
 import { recordingOf } from '../../runtime/sim/clockless/recording'
 import { runClockless } from '../../runtime/sim/clockless/run'
@@ -21,6 +23,17 @@ const withFate = (world: World, wanted: EntryFate['fate']) =>
 function drawEither(dice: Dice, servers: number, maxLength: number): Logs {
   const draw = servers > 2 && dice.chance(70) ? drawCloseLogs : drawLogs
   return draw(dice, servers, maxLength)
+}
+
+/** Any rising terms that `checkBoard` accepts. */
+function drawAccepted(dice: Dice): Logs {
+  const drawLog = () =>
+    Array.from({ length: dice.integer(0, 3) }, () => dice.integer(1, 4)).toSorted((a, b) => a - b)
+  const servers = dice.integer(3, 5)
+  for (;;) {
+    const logs = Array.from({ length: servers }, drawLog)
+    if (checkBoard(boardOfLogs(logs)) === null) return logs
+  }
 }
 
 /** One to nine servers, some of them crashed, with any combination of options. */
@@ -60,6 +73,22 @@ it('agrees with a brute force on small boards', () => {
       fates.map(({ fate }) => fate),
       logs.join(';'),
     ).toEqual(expected)
+  }
+})
+
+it('is exact for accepted boards that no run leads to, as when a term begins at two places', () => {
+  for (const seed of searchSeeds({ usual: 60, nightly: 5000 })) {
+    const logs = drawAccepted(createDice(seed, 'unreachable'))
+    const world = boardWorld(logs)
+    const losable = losableByBruteForce(logs, logs.length < 5 ? 2 : 1)
+    const expected = whatIsSafe(world).map((each) =>
+      losable.has(nameOf(each)) ? 'canBeLost' : 'safe',
+    )
+    expect(
+      whatIsSafe(world).map(({ fate }) => fate),
+      logs.join(';'),
+    ).toEqual(expected)
+    for (const fate of withFate(world, 'canBeLost')) expectLoss(world, fate, logs.join(';'))
   }
 })
 
