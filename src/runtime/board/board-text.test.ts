@@ -77,6 +77,7 @@ describe('parseBoard', () => {
     ['10 11\n3\n3 3', 'Line 1 could be indexes or a log.'],
     ['10 11 12\n3\n3 3 4 4', 'Line 1 could be indexes or a log.'],
     ['[[1],[1],[2]]', 'Line 1 has several logs.'],
+    ['5 6 7 / 5 8', 'Line 1 has several logs.'],
     ['[1,1],[1,1,2]', 'Line 1 has several logs.'],
     ['1 1, 1 1 2, 2 2', 'Line 1 has several logs.'],
     ['S1 (term 5): 1 1', 'Line 1: write a term or a vote after the log'],

@@ -51,7 +51,7 @@ function hasSeveralLogs(cells: string): boolean {
     return counts.length > 1 && counts.some((n) => n > 1)
   }
   const isNested = /\[ *\[/u.test(cells)
-  return isNested || areGroups(cells.split(/[[\](){}]/u)) || areGroups(cells.split(cellBorder))
+  return isNested || areGroups(cells.split(/[[\](){}/]/u)) || areGroups(cells.split(cellBorder))
 }
 
 export function severalLogsError(place: string): RequestError {

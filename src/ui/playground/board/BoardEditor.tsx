@@ -3,8 +3,10 @@ import { useEffect, useState, type CSSProperties } from 'react'
 import { whatIsSafe, type EntryFate } from '../../../core/outlook/what-is-safe'
 import { whoCanWin } from '../../../core/outlook/who-can-win'
 import { runBoard } from '../../../playground/board/run-board'
+import type { Debugger } from '../../../playground/debug/debugger'
 import { saveInEntry } from '../../../playground/store/address'
 import type { Selection } from '../../../playground/store/selection-store'
+import { showWhatIf } from '../../../playground/store/what-if'
 import { linkOf } from '../../../route'
 import { exampleBoards } from '../../../runtime/board/examples'
 import { holdMoment } from '../../actions/board-actions'
@@ -27,13 +29,16 @@ import { BoardTable } from './BoardTable'
 import { RowTools } from './RowTools'
 import { useDraft, type Draft } from './use-draft'
 
+/** The text with which each run's editor was last closed. */
+const closedTexts = new WeakMap<Debugger, string>()
+
 /** *Edit logs*: the screen of the sandbox or of a “what if” while a board is edited. The run behind it waits. */
 export function BoardEditor({ text }: { readonly text: string }) {
   const stores = useStores()
   const { cluster, clusterStore, viewStore } = stores
   const source = useFrameStore(clusterStore, ({ world }) => world) ?? undefined
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
-  const draft = useDraft(text, source)
+  const draft = useDraft(text, source, closedTexts.get(cluster))
   const { board, world } = draft
   const [selection, setSelection] = useState<Selection | null>(null)
   const { run, isBusy, problem } = useRequest()
@@ -48,6 +53,7 @@ export function BoardEditor({ text }: { readonly text: string }) {
   }, [viewStore, text])
 
   function close(): void {
+    closedTexts.set(cluster, text)
     saveInEntry({ board: null })
     viewStore.setState({ boardText: null })
   }
@@ -55,6 +61,11 @@ export function BoardEditor({ text }: { readonly text: string }) {
   /** With an entry, it goes on to the run that loses it. */
   async function runFromHere(lost?: EntryFate): Promise<void> {
     await runBoard(cluster, board, source)
+    // A demo goes back to its frame if it is drawn before the new branch has its address.
+    if (linkOf(viewStore.getState().route) !== null) {
+      await stores.place?.untilSaving()
+      showWhatIf(stores)
+    }
     if (lost !== undefined) await playLoss(stores, lost)
     viewStore.setState({ selection: null, stage: 'ring' })
     close()
@@ -115,7 +126,7 @@ const noAnswer = <p className="kicker">This board is refused, so it has no answe
 
 function sentenceOf({ world, problem }: Draft): string {
   if (world === null) return problem?.sentence ?? ''
-  return `${winnersSentence(whoCanWin(world))} ${safeSentence(world, whatIsSafe(world))}`
+  return `${winnersSentence(world, whoCanWin(world))} ${safeSentence(world, whatIsSafe(world))}`
 }
 
 function BoardText({ draft }: { readonly draft: Draft }) {

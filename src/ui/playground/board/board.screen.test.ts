@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { linkOf } from '../../../route'
 import { boardActions } from '../../actions/board-actions'
 import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
 import { attributesOf, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
@@ -151,6 +152,14 @@ it('keeps a draft through a reload at an address that opens the editor itself', 
   await becomes(text, 'S1: 7')
 })
 
+it('gets a cancelled draft back with Undo', async () => {
+  const { press } = await openEditor('S1: 7')
+  await press('Cancel')
+  await press('Edit logs')
+  await press('Undo')
+  await becomes(text, 'S1: 7')
+})
+
 it('keeps an open draft when the search asks for the editor again', async () => {
   const app = await openEditor('S1: 7')
   await boardActions.editLogs.run(app)
@@ -162,13 +171,17 @@ it('says what is safe only of the entries after a snapshot', async () => {
   await says('S2 and S3 can win. No entry after index 9 is safe.')
 })
 
-it('is opened from a demo’s “what if”, which it then changes', async () => {
+it('is opened from a demo’s “what if”, whose first act it can be', async () => {
   const { press, viewStore } = await openApp('#/demo/write')
   await press('What if…')
   await press('More', await field('Actions'))
   await press('Edit logs')
   await press('Add a server')
+  const linksAtClose: unknown[] = []
+  viewStore.subscribe(({ boardText, route }) => boardText ?? linksAtClose.push(linkOf(route)))
   await press('Run from here')
-  await becomes(() => location.hash.startsWith('#/demo/write?try='), true)
-  expect(viewStore.getState().boardText).toBeNull()
+  await one('[data-talk]')
+  // Without that address, the page would go back to the demo's frame.
+  expect(linksAtClose[0]).toMatch('#/demo/write?try=')
+  await becomes(() => attributesOf('[data-head]', 'data-head').length, 6)
 })

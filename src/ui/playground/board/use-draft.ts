@@ -26,8 +26,8 @@ export interface Draft {
 
 const emptyBoard = boardOfLogs([[], [], []])
 
-/** `source` is the world whose logs are edited. */
-export function useDraft(text: string, source: World | undefined): Draft {
+/** `source` is the world whose logs are edited. The last `undo` leads to `closedText`, so that no draft is lost. */
+export function useDraft(text: string, source: World | undefined, closedText = text): Draft {
   const { viewStore } = useStores()
   const parsed = useMemo(() => parseBoard(text), [text])
   const [board, setBoard] = useState(emptyBoard)
@@ -38,7 +38,7 @@ export function useDraft(text: string, source: World | undefined): Draft {
     return { problem: refusal, world: refusal === null ? worldOf(parsed.board, source) : null }
   }, [parsed, source])
 
-  const [earlier, setEarlier] = useState<readonly string[]>([])
+  const [earlier, setEarlier] = useState<readonly string[]>(closedText === text ? [] : [closedText])
   const type = (boardText: string) => viewStore.setState({ boardText })
   function replace(next: string): void {
     if (next !== text) setEarlier([...earlier, text])

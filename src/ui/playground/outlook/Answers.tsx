@@ -35,7 +35,7 @@ export function Winners({ world, selection, onSelect }: WinnersProps) {
   const asked = candidacies.find(({ server }) => server === selected) ?? candidacies[0]
   return (
     <>
-      <p>{winnersSentence(candidacies)}</p>
+      <p>{winnersSentence(world, candidacies)}</p>
       {asked !== undefined && (
         <>
           <div className={styles.candidates} role="group" aria-label="Votes for">

@@ -6,9 +6,11 @@ import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 
 /** `S2, S4 and S5 can win.` */
-export function winnersSentence(candidacies: readonly Candidacy[]): string {
+export function winnersSentence({ links }: World, candidacies: readonly Candidacy[]): string {
   const winners = candidacies.filter(({ canWin }) => canWin).map(({ server }) => server)
-  return winners.length === 0 ? 'Nobody can win now.' : `${listed(winners, 9)} can win.`
+  if (winners.length === 0) return 'Nobody can win now.'
+  const condition = links.cuts.length > 0 ? 'If no link is cut, ' : ''
+  return `${condition}${listed(winners, 9)} can win.`
 }
 
 /** `Entries up to index 9 are safe.` The safe entries are always the beginning of one log. */

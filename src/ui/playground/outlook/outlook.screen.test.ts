@@ -44,6 +44,12 @@ it('marks each entry’s fate, and shows how the chosen one is lost', async () =
   await becomes(() => find('[data-entry="S5:2"]').title.includes('term 2'), true)
 })
 
+it('says that it counts the votes behind a cut link too', async () => {
+  await ask('Who can win?', `${figure8}\nready\npart S1,S2|S3,S4,S5`)
+  await sees('If no link is cut, S1, S2, S3 and S5 can win.')
+  await becomes(() => attributesOf('[data-notes]', 'data-notes')[0], 'win if healed?')
+})
+
 it('has both answers at the address of its tab', async () => {
   await openApp('#/debug/outlook', { scenario: figure8 })
   await sees('S1, S2, S3 and S5 can win.')

@@ -40,12 +40,15 @@ export function withWinners(
     return { notes: [`${answer}, ${votes.counted}`], noteSeats: votes.rows }
   }
   // A seat is about as wide as two letters.
-  const notesLength = isNarrow ? 4 : Math.max(11, 2 * model.rows.length)
+  const forVotes = isNarrow ? 0 : Math.max(11, 2 * model.rows.length)
+  const usualTitle = isNarrow ? 'win?' : 'can win?'
+  const notesTitle = world?.links.cuts.length ? 'win if healed?' : usualTitle
+  const notesLength = Math.max(forVotes, notesTitle.length)
   return {
     ...model,
     rows: model.rows.map((row) => ({ ...row, ...answerIn(row) })),
     content: { ...model.content, notesLength, valuesLength: 0, wordsWidth: 0, hasTwoNotes: false },
-    notesTitle: isNarrow ? 'win?' : 'can win?',
+    notesTitle,
   }
 }
 
