@@ -4,13 +4,13 @@ test('edited logs run on real servers, and a reload loses neither them nor the o
   page,
   raft,
   view,
+  debug,
 }) => {
-  const addTo = (server: string) => page.getByRole('textbox', { name: `Add to ${server}` })
   await raft.openWithLeader()
   await raft.put('x', '1')
   const [{ lastIndex = 0 } = {}] = (await raft.untilConverged()).servers
   await view.button('Edit logs').click()
-  await addTo('S2').click()
+  await view.endOfLog('S2').click()
   await page.keyboard.type('70')
   await expect(view.text(/term 70 can be lost/u)).toBeVisible()
   for (const width of [390, 1280]) {
@@ -28,6 +28,6 @@ test('edited logs run on real servers, and a reload loses neither them nor the o
   expect((await raft.get('x')).reply).toEqual({ type: 'ok', value: '1' })
   expect((await raft.untilLeader()).term).toBeGreaterThan(70)
   await view.showPanel('Branches')
-  await expect(page.getByRole('list', { name: 'Branches' })).toContainText(/edited logs/u)
-  await expect(page.getByRole('list', { name: 'Branches' })).toContainText(/main/u)
+  await expect(debug.list).toContainText(/edited logs/u)
+  await expect(debug.list).toContainText(/main/u)
 })

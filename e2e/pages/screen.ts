@@ -98,6 +98,11 @@ export class Screen {
     return this.page.locator(`[data-entry="${server}:${index}"]`)
   }
 
+  /** The field after a server's last entry, in *Edit logs*. */
+  endOfLog(server: string): Locator {
+    return this.page.getByRole('textbox', { name: `Add to ${server}` })
+  }
+
   /** The cell of an entry, while it is marked as just changed. */
   newCell(server: string, index: number): Locator {
     return this.entry(server, index).locator('[data-mark="new"]')

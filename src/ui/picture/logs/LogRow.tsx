@@ -78,16 +78,7 @@ export function LogRow(props: LogRowProps) {
           </div>
         </td>
       )}
-      {layout.notes > 0 && (
-        <td role="gridcell" className={styles.notes} data-notes={model.notesTitle}>
-          <div>
-            {row.noteSeats && layout.form === 'stacked' && <Seats rows={row.noteSeats} />}
-            {row.notes?.map((line) => (
-              <span key={line}>{line}</span>
-            ))}
-          </div>
-        </td>
-      )}
+      {layout.notes > 0 && <NotesCell {...props} />}
       {layout.values > 0 && row.values && (
         <LogValues
           {...row.values}
@@ -97,6 +88,19 @@ export function LogRow(props: LogRowProps) {
         />
       )}
     </tr>
+  )
+}
+
+function NotesCell({ row, grid: { layout, model } }: LogRowProps) {
+  return (
+    <td role="gridcell" className={styles.notes} data-notes={model.notesTitle}>
+      <div>
+        {row.noteSeats && layout.form === 'stacked' && <Seats rows={row.noteSeats} />}
+        {row.notes?.map((line) => (
+          <span key={line}>{line}</span>
+        ))}
+      </div>
+    </td>
   )
 }
 

@@ -1,75 +1,37 @@
-import { useEffect, useState, type CSSProperties } from 'react'
+import { useState, type CSSProperties } from 'react'
 
-import { whatIsSafe, type EntryFate } from '../../../core/outlook/what-is-safe'
+import { whatIsSafe } from '../../../core/outlook/what-is-safe'
 import { whoCanWin } from '../../../core/outlook/who-can-win'
-import { runBoard } from '../../../playground/board/run-board'
-import type { Debugger } from '../../../playground/debug/debugger'
-import { saveInEntry } from '../../../playground/store/address'
 import type { Selection } from '../../../playground/store/selection-store'
-import { showWhatIf } from '../../../playground/store/what-if'
-import { linkOf } from '../../../route'
 import { exampleBoards } from '../../../runtime/board/examples'
-import { holdMoment } from '../../actions/board-actions'
 import { Sentence } from '../../controls/time/TimeBar'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { TermColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { usePageTitle } from '../../parts/use-page-title'
-import { useRequest } from '../../parts/use-request'
 import { Fates, Winners } from '../outlook/Answers'
 import outlook from '../outlook/Outlook.module.css'
 import { safeSentence, winnersSentence } from '../outlook/outlook-words'
-import { playLoss } from '../outlook/play-loss'
 import { StopPresenting } from '../screen/StopPresenting'
 import styles from './Board.module.css'
 import { termsOn } from './board-logs'
 import { BoardRing } from './BoardRing'
 import { BoardTable } from './BoardTable'
 import { RowTools } from './RowTools'
-import { useDraft, type Draft } from './use-draft'
-
-/** The text with which each run's editor was last closed. */
-const closedTexts = new WeakMap<Debugger, string>()
+import type { Draft } from './use-draft'
+import { useEditor } from './use-editor'
 
 /** *Edit logs*: the screen of the sandbox or of a “what if” while a board is edited. The run behind it waits. */
 export function BoardEditor({ text }: { readonly text: string }) {
-  const stores = useStores()
-  const { cluster, clusterStore, viewStore } = stores
-  const source = useFrameStore(clusterStore, ({ world }) => world) ?? undefined
+  const { viewStore } = useStores()
+  const { draft, close, runFromHere, isBusy, problem } = useEditor(text)
   const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
-  const draft = useDraft(text, source, closedTexts.get(cluster))
   const { board, world } = draft
   const [selection, setSelection] = useState<Selection | null>(null)
-  const { run, isBusy, problem } = useRequest()
   const chosen = { selection, onSelect: setSelection }
   const variables: CSSProperties & Record<'--servers', number> = { '--servers': board.rows.length }
   usePageTitle('Edit logs')
-  // After a reload, or a visit to another page, the run may play again.
-  useEffect(() => run(() => holdMoment(stores)), [run, stores])
-
-  useEffect(() => {
-    saveInEntry({ board: { link: linkOf(viewStore.getState().route), text } })
-  }, [viewStore, text])
-
-  function close(): void {
-    closedTexts.set(cluster, text)
-    saveInEntry({ board: null })
-    viewStore.setState({ boardText: null })
-  }
-
-  /** With an entry, it goes on to the run that loses it. */
-  async function runFromHere(lost?: EntryFate): Promise<void> {
-    await runBoard(cluster, board, source)
-    // A demo goes back to its frame if it is drawn before the new branch has its address.
-    if (linkOf(viewStore.getState().route) !== null) {
-      await stores.place?.untilSaving()
-      showWhatIf(stores)
-    }
-    if (lost !== undefined) await playLoss(stores, lost)
-    viewStore.setState({ selection: null, stage: 'ring' })
-    close()
-  }
 
   return (
     <TermColours terms={termsOn(board)}>
@@ -93,10 +55,7 @@ export function BoardEditor({ text }: { readonly text: string }) {
             {world === null ? (
               noAnswer
             ) : (
-              <Fates
-                {...{ world, selection, isBusy }}
-                onShowLoss={(entry) => run(() => runFromHere(entry))}
-              />
+              <Fates {...{ world, selection, isBusy }} onShowLoss={runFromHere} />
             )}
           </section>
         </div>
@@ -110,7 +69,7 @@ export function BoardEditor({ text }: { readonly text: string }) {
               type="button"
               className="btn ink"
               disabled={isBusy || world === null}
-              onClick={() => run(runFromHere)}
+              onClick={() => runFromHere()}
             >
               Run from here
             </button>

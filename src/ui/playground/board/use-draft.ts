@@ -60,3 +60,8 @@ export function useDraft(text: string, source: World | undefined, closedText = t
     undo: earlier.length > 0 ? undo : null,
   }
 }
+
+/** Whether the board is refused for this cell: an index of the row's log, or its server's term or vote. */
+export function isWrong({ problem }: Draft, row: number, at: number | 'term' | 'vote'): boolean {
+  return problem?.cells.some((cell) => cell.row === row && cell.at === at) ?? false
+}

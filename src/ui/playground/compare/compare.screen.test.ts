@@ -75,17 +75,17 @@ describe('two branches side by side', () => {
       'leader term 5 vote S5 commit 0 applied 0',
     ])
     expect(rowsOf(`${view} tr[data-server=S1] li > [title]`, 'title', 'data-state')).toEqual([
-      'S1, index 1: term 1, no-op, committed | committed',
-      'S1, index 2: term 2, no-op, committed, differs | committed',
+      'S1, index 1: term 1, no command given, committed | committed',
+      'S1, index 2: term 2, no command given, committed, differs | committed',
       'S1, index 3: term 4, put z=1, committed, differs | committed',
-      'S1, index 1: term 1, no-op, committed | committed',
+      'S1, index 1: term 1, no command given, committed | committed',
       'S1, index 2: term 3, put y=1, stored, differs | stored',
       'S1, index 3: no entry, differs | none',
     ])
     // S1 is down on one side and has just restarted on the other, so it knows of no commit.
     const solid = (server: string) =>
       textsOf(`${view} tr[data-server=${server}] [data-committed=true]`)
-    expect([solid('S1'), solid('S2')]).toEqual([[], ['term 1 no-op', 'term 1 no-op']])
+    expect([solid('S1'), solid('S2')]).toEqual([[], ['term 1', 'term 1']])
     expect(textsOf(`${view} tr[data-row]`).slice(0, 3)).toEqual([
       '82 fork 1 S1 sends entries to S2, S3, S4, S5 as the leader (§5.2). only here not in run 1',
       '83 fork 1 AppendEntries from S1 to S4 is dropped by hand. only here not in run 1',

@@ -317,8 +317,8 @@ ready`)
 
 describe('the index axis', () => {
   const indexes = 'thead th[data-conflict] span'
-  const withLog = (length: number, more = '') => {
-    const log = Array.from({ length }, () => 1).join(',')
+  const withLog = (length: number, more = '', entry = '1') => {
+    const log = Array.from({ length }, () => entry).join(',')
     const nodes = ['S1', 'S2'].map((id) => `node ${id} term=1 log=${log} commit=${length} ${more}`)
     return ['cluster S1 S2', ...nodes, 'ready'].join('\n')
   }
@@ -336,9 +336,12 @@ describe('the index axis', () => {
   it('writes only every fifth index above narrow columns, and keeps all for screen readers', async () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
-    setWidth(390)
+    setWidth(405)
     const slide = createElement(LogGrid, { size: 'slide' })
-    await openLogs(withLog(200, 'snapshot=190'), inLesson({ kind: 'writtenLesson' }, slide))
+    await openLogs(
+      withLog(200, 'snapshot=190', '1:x~1'),
+      inLesson({ kind: 'writtenLesson' }, slide),
+    )
     const named = textsOf(indexes).map(Number)
     expect(named.slice(-7)).toEqual([194, 195, 196, 197, 198, 199, 200])
     // The newest columns are wide.
