@@ -8,7 +8,7 @@ test('edited logs run on real servers, and a reload loses neither them nor the o
 }) => {
   await raft.openWithLeader()
   await raft.put('x', '1')
-  const [{ lastIndex = 0 } = {}] = (await raft.untilConverged()).servers
+  const lastIndex = (await raft.untilConverged()).committed
   await view.button('Edit logs').click()
   await view.endOfLog('S2').click()
   await page.keyboard.type('70')

@@ -64,7 +64,10 @@ async function voteTwice(cluster: Cluster): Promise<void> {
   await cluster.deliver('RequestVoteResponse')
 }
 
-test.use({ raft: { patient: true, servers: 3, seed: 1 } })
+/** Time is paused, and an election begins with RequestVote. */
+const byHand = { servers: 3, seed: 1, speed: 0, options: { sticky: false } }
+
+test.use({ raft: { patient: true, ...byHand } })
 
 test('a broken rule comes before a failed assertion', async ({ cluster, expectReport }) => {
   expectReport(({ messages, lines, story, moment, down }) => {
@@ -93,7 +96,7 @@ test('a broken rule in another cluster comes first', async ({ cluster, another, 
   await cluster.play()
   await (await cluster.load({ commands: 3 })).finish()
   await cluster.delete('key-0')
-  await voteTwice(await another({ servers: 3, seed: 1 }))
+  await voteTwice(await another(byHand))
 })
 
 test('the run opens at a failed matcher, before the undo', async ({ cluster, expectReport }) => {

@@ -114,7 +114,7 @@ test.describe('with the cluster in a context of its own', () => {
     const x = `${api}kv/x`
 
     await test.step('a held request lands after a later one', async () => {
-      await expect(backend.holdNextRequest({ url: 'x' } as object)).rejects.toThrow('option url')
+      await expect(backend.holdNextRequest({ path: 'x' } as object)).rejects.toThrow('option path')
       const held = await backend.holdNextRequest({ method: 'PUT' })
       expect(await send(page, x)).toMatch(/^404/)
       const first = send(page, x, put('1'))

@@ -262,7 +262,7 @@ test('a recorded test begins with the values from before a reload', async ({ ano
 })
 
 test.describe('with time paused', () => {
-  test.use({ raft: { patient: true, seed: 7, servers: 3 } })
+  test.use({ raft: { patient: true, seed: 7, speed: 0, servers: 3 } })
 
   test('the votes decide', async ({ cluster }) => {
     await cluster.timeout('S1')

@@ -6,6 +6,7 @@ import { createRaftApi } from '../src/playground/api/window-raft'
 import { openSimulatedCluster } from '../src/runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../src/playground/debug/open-debugger'
 import { parseScenario } from '../src/runtime/scenario/language/parse'
+import { pagePorts } from '../src/playground/page-ports'
 import { createClusterStore } from '../src/playground/store/cluster-store'
 import { parseRoute, replacedLessons } from '../src/route'
 import { embedOptions } from '../src/ui/app/embed/embed-options'
@@ -97,7 +98,7 @@ describe('addresses', () => {
 
   it('links to scenarios and runs open', async () => {
     const debug = openDebugger(openSimulatedCluster(plainHeader))
-    const raft = createRaftApi(debug, createClusterStore(debug))
+    const raft = createRaftApi(debug, createClusterStore(debug), pagePorts)
     await raft.open('#/scenario?text=cluster+S1+S2%0Aready&title=Two')
     expect(raft.state().servers).toHaveLength(2)
     await raft.open(readFileSync('src/playground/testing/format-3.link.txt', 'utf8'))

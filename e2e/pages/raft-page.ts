@@ -8,7 +8,8 @@ import type { RaftOptions } from '../../src/core/raft/index'
 import { ByHand } from './by-hand'
 import { Debug } from './debug'
 import { Disks } from './disks'
-import { Load } from '../../kit/playwright/load'
+import { startLoad, type Load } from '../../kit/playwright/load'
+import { connectToPage } from '../../kit/playwright/page-connection'
 import { Members } from './members'
 import { Screen } from './screen'
 import { Share } from './share'
@@ -271,7 +272,7 @@ export class RaftPage {
 
   /** Starts a load in the background. */
   startLoad(options: { readonly commands: number; readonly inFlight: number }): Promise<Load> {
-    return Load.start(this.page, options)
+    return startLoad(connectToPage(this.page, new URL('.', this.page.url()).href), options)
   }
 
   /**

@@ -1,6 +1,7 @@
-import { test, type Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 
 import { actionNames, type Actions, type Commands } from '../../src/playground/api/requests-by-name'
+import { readSource } from '../../src/playground/api/read-source'
 import type { Done } from '../../src/playground/api/commands'
 import type { RaftOutlook } from '../../src/playground/api/outlook'
 import type { RaftState } from '../../src/playground/api/snapshot'
@@ -10,13 +11,15 @@ import type { ChaosResult } from '../../src/playground/chaos/report'
 import type { ChaosOptions } from '../../src/playground/chaos/settings'
 import { operationTypes } from '../../src/core/kv/operation'
 import type { RaftMessage } from '../../src/core/raft/index'
+import { maxServers } from '../../src/core/world/bounds'
 import { fieldsOfRequest } from '../../src/core/world/request-fields'
 import type { Asked } from '../../src/core/world/request-schemas'
 import { chaos } from './chaos'
-import { faultsOf, type Fault, type Faults } from './faults'
-import { call, until } from './in-page'
+import { checkAll, faultsOf, type Fault, type Faults } from './faults'
+import { call, send, until } from './calls'
+import type { Connection } from './connection'
 import type { Load, LoadOptions } from './load'
-import { checkOptions } from './names'
+import { checkOptions, checkWholeNumber } from './names'
 import { routesOf, type Routes } from './routes'
 import {
   serverFinderIn,
@@ -27,7 +30,7 @@ import {
   type Who,
 } from './servers'
 import { callersOf, takeStep, titleOf, type TestStep } from './steps'
-import { untilReady, type Watched } from './watched'
+import { pageOf, untilReady, type Watched } from './watched'
 
 /** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be paused. */
 export interface Messages {
@@ -46,8 +49,8 @@ export type MessageType = RaftMessage['type'] | 'ClientRequest' | 'ClientRespons
 
 /** The servers that a message comes from and goes to; any if left out. */
 export interface Ends {
-  readonly from?: string
-  readonly to?: string
+  readonly from?: Who
+  readonly to?: Who
 }
 
 const listActions = ['restart', 'thaw'] as const
@@ -56,14 +59,14 @@ type ListAction = (typeof listActions)[number]
 const messageVerbs = ['deliver', 'drop', 'hold', 'release', 'duplicate'] as const
 
 /**
- * A cluster in a browser tab. Commands return the value of their answer and throw `NotCommitted` if there is none.
+ * A cluster in a browser tab, or a simulated one. Commands return the value of their answer and throw `NotCommitted` if there is none.
  * Faults can undo themselves. Everything else is as in `window.raft`, and where that takes a server, `leader` and
  * `follower` will do.
  */
 export interface Cluster
   extends
-    Commands<string | null>,
-    Omit<Actions<void>, keyof Faults | keyof Messages | ListAction>,
+    Commands<string | null, Who>,
+    Omit<Actions<void, Who>, keyof Faults | keyof Messages | ListAction>,
     Faults,
     Messages,
     Routes,
@@ -72,13 +75,13 @@ export interface Cluster
   restart(who: Servers): Promise<void>
   /** Lets frozen servers go on. */
   thaw(who: Servers): Promise<void>
-  /** The tab, for everything that a person can do there. */
+  /** The tab, for everything that a person can do there. A simulated cluster has none. */
   readonly page: Page
   /** The same commands, but they return any outcome, and wait while time is paused. */
-  readonly ask: Commands<ClientResult>
+  readonly ask: Commands<ClientResult, Who>
   /** Sends any request as an object, like `raft.request`. */
   request(request: Asked): Promise<RequestResult>
-  /** Waits for a state. The predicate runs in the page, so it can only use its parameters. */
+  /** Waits for a state. On real workers the predicate runs in the page, so it can only use its parameters. */
   until(predicate: (state: RaftState) => boolean): Promise<RaftState>
   /** The same, and the predicate gets `argument` after the state. */
   until<A>(predicate: (state: RaftState, argument: A) => boolean, argument: A): Promise<RaftState>
@@ -96,7 +99,7 @@ export interface Cluster
    * The options are `seed` and `faults`. Throws unless the verdict is `pass`.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>
-  /** Reloads the page in mid-work. All threads end, and the servers start from their databases. Time is paused again if the test began paused. */
+  /** Reloads the page in mid-work. All threads end, and the servers start from their databases. Time is paused again if the test began paused. Not for a simulated cluster. */
   reload(): Promise<void>
   /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time is paused. */
   open(source: string): Promise<void>
@@ -114,6 +117,7 @@ export interface Cluster
 interface Parts {
   readonly watched: Watched
   readonly plain: Cluster
+  readonly connection: Connection
 }
 
 const partsByCluster = new WeakMap<Cluster, Parts>()
@@ -128,11 +132,19 @@ export function watchedOf(cluster: Cluster): Watched {
   return partsOf(cluster).watched
 }
 
-/** The cluster of the page that is watched now. Each call is a step of the test. */
+export function connectionOf(cluster: Cluster): Connection {
+  return partsOf(cluster).connection
+}
+
+/** The cluster of the connection that is watched now. Each call is a step of the test. */
 export function clusterIn(watched: Watched): Cluster {
   const plain = plainClusterIn(watched)
   const cluster = { ...asSteps(watched, plain, ''), ask: asSteps(watched, plain.ask, 'ask.') }
-  for (const each of [cluster, plain]) partsByCluster.set(each, { watched, plain })
+  const { connection } = watched
+  for (const each of [cluster, plain]) {
+    partsByCluster.set(each, { watched, plain, connection })
+    Object.defineProperty(each, 'page', { get: () => pageOf(connection, '`page`') })
+  }
   return cluster
 }
 
@@ -142,6 +154,7 @@ function asSteps<Owner extends object>(watched: Watched, owner: Owner, prefix: s
       const title = titleOf(prefix + name, values)
       const named = { type: 'call', title, callers: callersOf(called) } as const
       const answer: unknown = await step(watched, named, () => member(...values))
+      if (name === 'load') return asSteps(watched, answer as Load, 'load.')
       return 'undo' in Object(answer) ? withUndoStep(watched, answer as Fault, named) : answer
     }
     return [name, typeof member === 'function' ? called : member]
@@ -153,10 +166,10 @@ type Named = Pick<TestStep, 'type' | 'title' | 'callers'>
 
 /** A disposal has no line of its own, so it gets that of the fault. */
 function withUndoStep(watched: Watched, fault: Fault, { title, callers }: Named): Fault {
-  const { page } = watched
+  const { page } = watched.connection
   let isOver = false
   const end = async (how: Omit<Named, 'title'>) => {
-    if (isOver || page.isClosed()) return
+    if (isOver || page?.isClosed()) return
     isOver = true
     await step(watched, { ...how, title: `undo: ${title}` }, () => fault.undo())
   }
@@ -170,41 +183,43 @@ function withUndoStep(watched: Watched, fault: Fault, { title, callers }: Named)
 
 function step<Answer>(watched: Watched, named: Named, act: () => Promise<Answer>): Promise<Answer> {
   const [location] = named.callers
-  return test.step(named.title, () => takeStep(watched, named, act), location && { location })
+  return watched.connection.step(named.title, () => takeStep(watched, named, act), location)
 }
 
 function plainClusterIn(watched: Watched): Cluster {
-  const { page, timeoutMs } = watched
-  const find = serverFinderIn(page, timeoutMs)
+  const { connection, timeoutMs } = watched
+  const find = serverFinderIn(connection, timeoutMs)
   const cluster = {
-    page,
     ...requestsOf(watched, find),
-    ...faultsOf(page, find),
+    ...faultsOf(connection, find),
     ...routesOf(watched),
     ...find,
     until: (predicate: (state: RaftState, argument: unknown) => boolean, argument?: unknown) =>
-      until(page, predicate, argument, timeoutMs),
+      until(connection, predicate, argument, timeoutMs),
     elect: (who: Who): Promise<void> => elect(cluster, who),
-    stepUntil: (condition: string) => call(page, 'stepUntil', [condition, { timeoutMs }]),
+    stepUntil: (condition: string) => call(connection, 'stepUntil', [condition, { timeoutMs }]),
     load: (options: LoadOptions = {}) => watched.startLoad(options),
     chaos: (options: ChaosOptions = {}) => chaos(watched, options),
     async reload() {
-      await page.reload()
-      await untilReady(page)
+      await pageOf(connection, 'A reload').reload()
+      await untilReady(connection)
       await watched.ledger.update('findings')
     },
     async open(source: string) {
+      // What can't be opened must not end the loads.
+      if (watched.hasLoads()) await readSource(source)
       await watched.checkLoads()
-      await call(page, 'open', [source])
-      if (await page.evaluate(() => window.raft.where().isPast)) await call(page, 'fork', [])
+      await call(connection, 'open', [source])
+      const isPast = await connection.evaluate(({ raft }) => raft.where().isPast, null)
+      if (isPast) await call(connection, 'fork', [])
     },
-    outlook: () => page.evaluate(() => window.raft.outlook()),
-    address: () => call(page, 'address', []),
-    asTest: () => call(page, 'asTest', []),
+    outlook: () => call(connection, 'outlook', []),
+    address: () => call(connection, 'address', []),
+    asTest: () => call(connection, 'asTest', []),
     story: (events = 100) =>
-      page.evaluate(async (most) => {
-        const { event } = window.raft.where()
-        return window.raft.told(Math.max(1, event - most + 1), event)
+      connection.evaluate(async ({ raft }, most) => {
+        const { event } = raft.where()
+        return raft.told(Math.max(1, event - most + 1), event)
       }, events),
   } as unknown as Cluster
   return cluster
@@ -212,36 +227,42 @@ function plainClusterIn(watched: Watched): Cluster {
 
 /** The requests of `window.raft`, with roles in place of servers. */
 function requestsOf(watched: Watched, find: ServerFinder) {
-  const { page } = watched
+  const { connection } = watched
   const resolve = async (name: string, values: readonly unknown[]) => {
     const fields = fieldsOfRequest(name as Asked['type'])
     const named = Object.fromEntries(values.map((value, i) => [fields[i] ?? `extra ${i}`, value]))
     return Object.values(await resolveRoles(find, named))
   }
-  const act = async <Answer>(name: string, values: readonly unknown[]) => {
-    const given = await resolve(name, values)
-    if (name === 'newCluster') await watched.beforeLeaving(true)
-    return call<Answer>(page, name, given)
+  const beforeNewCluster = async (servers: unknown) => {
+    checkWholeNumber('The number of servers', servers, 1, maxServers)
+    await watched.beforeLeaving(true)
   }
   return {
     ...byName(actionNames, async (name, values) => {
-      await act(name, values)
+      const given = await resolve(name, values)
+      if (name === 'newCluster') await beforeNewCluster(given[0])
+      await call(connection, name, given)
     }),
     ...byName(listActions, async (name, [who]) => {
-      for (const server of await find.servers(who as Servers)) await act(name, [server])
+      const servers = await find.servers(who as Servers)
+      await checkAll(find, servers, name === 'restart' ? 'crashed' : 'running')
+      for (const server of servers) await call(connection, name, [server])
     }),
-    ...byName(operationTypes, async (name, values) => (await act<Done>(name, values)).reply.value),
+    ...byName(operationTypes, async (name, values) => {
+      const { reply } = await send<Done>(connection, name, await resolve(name, values))
+      return reply.value
+    }),
     ...byName(messageVerbs, async (verb, [type, given = {}]) => {
       checkOptions(given as Ends, ['from', 'to'])
-      await handle(page, verb, type, await resolveRoles(find, given as Ends))
+      await handle(connection, verb, type, await resolveRoles(find, given as Ends))
     }),
     ask: byName(operationTypes, async (name, values) =>
-      call(page, `ask.${name}`, await resolve(name, values)),
+      send(connection, `ask.${name}`, await resolve(name, values)),
     ),
     async request(request: Asked) {
       const given = await resolveRoles(find, request)
-      if (given.type === 'newCluster') await watched.beforeLeaving(true)
-      return call(page, 'request', [given])
+      if (given.type === 'newCluster') await beforeNewCluster(given.servers)
+      return send(connection, 'request', [given])
     },
   }
 }
@@ -279,22 +300,27 @@ function byName(
 }
 
 /** Does something to all messages in flight that match, in the order in which they were sent. */
-async function handle(page: Page, verb: string, type: unknown, ends: Ends): Promise<void> {
-  const problem = await page.evaluate(
-    async ([name, wanted, { from, to }]) => {
-      const { messages } = window.raft.state()
+async function handle(
+  connection: Connection,
+  verb: string,
+  type: unknown,
+  ends: Ends,
+): Promise<void> {
+  const problem = await connection.evaluate(
+    async ({ raft }, [name, wanted, { from, to }]) => {
+      const { messages } = raft.state()
       const found = messages.filter(
         (flying) =>
           (flying.message.type === wanted || flying.id === wanted) &&
           (from ?? flying.from) === flying.from &&
           (to ?? flying.to) === flying.to,
       )
-      for (const { id } of found.toSorted((a, b) => a.place - b.place)) await window.raft[name](id)
+      for (const { id } of found.toSorted((a, b) => a.place - b.place)) await raft[name](id)
       if (found.length > 0) return null
       const all = messages.map((one) => `${one.message.type} ${one.from} → ${one.to}`)
       return `No ${wanted} ${from ?? ''} → ${to ?? ''} is in flight. There are: ${all.join(', ') || 'none'}.`
     },
-    [verb as keyof Messages, type as string, ends] as const,
+    [verb as keyof Messages, type as string, ends as { from?: string; to?: string }] as const,
   )
   if (problem !== null) throw new Error(problem)
 }

@@ -1,10 +1,9 @@
-import type { Page } from '@playwright/test'
-
 import type { ServerState } from '../../src/playground/api/snapshot'
 import type { Actions } from '../../src/playground/api/requests-by-name'
 import type { LinkRule } from '../../src/core/server/links'
-import { call } from './in-page'
-import { checkOptions } from './names'
+import { call } from './calls'
+import type { Connection, Scope } from './connection'
+import { checkName, checkOptions } from './names'
 import { resolveRoles, type ServerFinder, type Servers, type Who } from './servers'
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
@@ -46,20 +45,20 @@ export interface Faults {
 
 type Pair = readonly [from: string, to: string]
 
-export function faultsOf(page: Page, find: ServerFinder): Faults {
+export function faultsOf(connection: Connection, find: ServerFinder): Faults {
   return {
-    ...serverFaults(page, find),
-    ...linkFaults(page, find),
+    ...serverFaults(connection, find),
+    ...linkFaults(connection, find),
     async without(rule) {
-      await call(page, 'setRule', [rule, false])
-      return faultOf([], () => call(page, 'setRule', [rule, true]))
+      await call(connection, 'setRule', [rule, false])
+      return faultOf([], () => call(connection, 'setRule', [rule, true]))
     },
   }
 }
 
-function serverFaults(page: Page, find: ServerFinder) {
+function serverFaults(connection: Connection, find: ServerFinder) {
   const each = (name: string, servers: readonly string[], ...values: readonly unknown[]) =>
-    Promise.all(servers.map((server) => call(page, name, [server, ...values])))
+    Promise.all(servers.map((server) => call(connection, name, [server, ...values])))
   /** Makes one call for each server. `end` gets the servers as they are then: the test may have ended the fault itself. */
   const on = async (
     who: Servers,
@@ -67,6 +66,7 @@ function serverFaults(page: Page, find: ServerFinder) {
     end: (now: readonly ServerState[]) => Promise<unknown>,
   ): Promise<Fault> => {
     const servers = await find.servers(who)
+    await checkAll(find, servers, 'running')
     await each(name, servers, ...values)
     return faultOf(servers, async () => {
       const { servers: now } = await find.state()
@@ -92,18 +92,22 @@ function serverFaults(page: Page, find: ServerFinder) {
   } satisfies Partial<Faults>
 }
 
-function linkFaults(page: Page, find: ServerFinder) {
+function linkFaults(connection: Connection, find: ServerFinder) {
   /** The end of a link may also be a client. */
-  const peers = async (servers: readonly Servers[]) =>
-    (await resolveRoles(find, { servers: servers.flat() })).servers
+  const peers = async (given: readonly Servers[]): Promise<readonly string[]> => {
+    const names = (await resolveRoles(find, { servers: given.flat() })).servers as string[]
+    const known = await connection.evaluate(peersInScope, null)
+    for (const name of names) checkName('server', name, known)
+    return names
+  }
   const cutAll = async (servers: readonly string[], pairs: readonly Pair[]) => {
     if (pairs.length === 0) throw new Error('This fault cuts no link.')
     const { links } = await find.state()
     // Cuts that were there before stay.
     const own = pairs.filter(([from, to]) => !links.cuts.includes(`${from}>${to}`))
     const all = (name: 'cut' | 'heal') =>
-      page.evaluate(
-        ([verb, ends]) => Promise.all(ends.map(([from, to]) => window.raft[verb](from, to))),
+      connection.evaluate(
+        ({ raft }, [verb, ends]) => Promise.all(ends.map(([from, to]) => raft[verb](from, to))),
         [name, own] as const,
       )
     await all('cut')
@@ -116,8 +120,10 @@ function linkFaults(page: Page, find: ServerFinder) {
       return cutAll(servers, between([servers, others]))
     },
     async partition(...given) {
-      const { groups } = await resolveRoles(find, { groups: given })
-      const named = groups.flat()
+      const groups = await Promise.all(given.map((group) => peers([group])))
+      const named = groups.flatMap((group) => [...new Set(group)])
+      const twice = named.find((name, i) => named.indexOf(name) !== i)
+      if (twice !== undefined) throw new Error(`${twice} is in two groups.`)
       // A single group is cut off from the rest, as by `raft.partition`.
       const rest = groups.length === 1 ? await find.servers('all') : []
       const sides = [...groups, rest.filter((id) => !named.includes(id))]
@@ -132,12 +138,38 @@ function linkFaults(page: Page, find: ServerFinder) {
       const { links } = await find.state()
       const set = async (changed: Partial<LinkRule>) => {
         for (const which of ['servers', 'clients'] as const)
-          await call(page, 'link', [{ type: which }, { ...links[which], ...changed }])
+          await call(connection, 'link', [{ type: which }, { ...links[which], ...changed }])
       }
       await set(faults)
       return faultOf([], () => set({}))
     },
   } satisfies Partial<Faults>
+}
+
+function peersInScope({ raft }: Scope): readonly string[] {
+  let names: readonly string[] = []
+  const unsubscribe = raft.debug.subscribe((event) => {
+    if (event.type === 'world')
+      names = Object.keys({ ...event.world.servers, ...event.world.clients })
+  })
+  unsubscribe()
+  return names
+}
+
+/** The cluster would refuse such a server too, but only after the earlier ones of a list were changed. */
+export async function checkAll(
+  find: ServerFinder,
+  names: readonly string[],
+  wanted: 'running' | 'crashed',
+): Promise<void> {
+  if (names.length === 1) return
+  const { servers } = await find.state()
+  const wrongStatuses = wanted === 'running' ? ['down', 'refused'] : ['up', 'frozen']
+  const wrong = servers.find(
+    ({ id, status }) => names.includes(id) && wrongStatuses.includes(status),
+  )
+  if (wrong !== undefined)
+    throw new Error(`${wrong.id} ${wanted === 'running' ? 'has crashed' : 'is running'}.`)
 }
 
 /** A fault that `end` ends. The cluster's steps see to it that `end` runs only once. */

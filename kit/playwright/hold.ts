@@ -30,7 +30,7 @@ export function holdOf(fault: Fault, gate: Gate, timeoutMs: number): Hold {
       const timer = setTimeout(() => {
         const why = gate.isTaken
           ? 'The request has no reply yet.'
-          : 'No request has matched both the pattern of route and the method of this hold.'
+          : 'No request has matched both the pattern of route and the options of this hold.'
         reject(new Error(`Nothing was held within ${timeoutMs / 1000} s. ${why}`))
       }, timeoutMs)
       void gate.reached.promise.then(resolve).finally(() => clearTimeout(timer))

@@ -81,11 +81,11 @@ export async function keepRun(
 }
 
 /** Where the user typed the command: npm runs scripts in the folder of the package. */
-const userFolder = process.env['INIT_CWD'] ?? process.cwd()
+export const userFolder = process.env['INIT_CWD'] ?? process.cwd()
 
 /** Playwright keeps only letters, digits and dashes of a title, but the project's folders may have spaces. */
-function shellWord(path: string): string {
-  return /^[\w./\\-]+$/.test(path) ? path : `"${path}"`
+export function shellWord(path: string): string {
+  return /^[\w.:/\\-]+$/.test(path) ? path : `"${path}"`
 }
 
 /** The test's steps in one run, each with its place in the source. One that leads to further events is half an event later. */

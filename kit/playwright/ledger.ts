@@ -1,8 +1,7 @@
-import type { Page } from '@playwright/test'
-
 import type { Audit } from '../../src/runtime/cluster/cluster'
 import type { Recorded } from '../../src/core/world/replay'
 import { reasonOf } from '../../src/core/lib/reason-of'
+import type { Connection, Scope } from './connection'
 
 /**
  * A cluster from a page load or `newCluster` to the next one. The page forgets its runs after that. A demo, a lesson or a
@@ -60,7 +59,7 @@ const unread =
 export class Ledger {
   /** The one that was shown last comes last. */
   sessions: readonly Session[] = []
-  private page: Page | null = null
+  private connection: Connection | null = null
   /** The session whose recordings were read for the last time, because it was about to end. */
   private sealed: Session | null = null
 
@@ -71,29 +70,10 @@ export class Ledger {
     this.site = site
   }
 
-  /** Follows this page from now on, through all its navigations. */
-  async attach(page: Page): Promise<void> {
-    this.page = page
-    await page.exposeFunction('raftKitReport', (report: Report) => void this.add(report))
-    page.on('domcontentloaded', () => {
-      page
-        .waitForFunction(() => 'raft' in window, null, { timeout: 0 })
-        .then(() => page.evaluate(watchInPage))
-        // The page was closed, or runs no cluster.
-        .catch(() => undefined)
-    })
-  }
-
-  /** Whether the page is open and shows the playground. */
-  async isRunning(): Promise<boolean> {
-    const { page } = this
-    if (page === null || page.isClosed()) return false
-    const { origin, pathname, search } = new URL(page.url())
-    const isPlayground =
-      `${origin}${pathname}` === this.site && !/[?&](embed|server|bench)\b/.test(search)
-    if (!isPlayground) return page.evaluate(() => 'raft' in window)
-    await page.waitForFunction(() => 'raft' in window)
-    return true
+  /** Follows this connection from now on, through all navigations of its page. */
+  attach(connection: Connection): Promise<void> {
+    this.connection = connection
+    return connection.follow(watchInScope, (report) => void this.add(report as Report))
   }
 
   /**
@@ -101,19 +81,19 @@ export class Ledger {
    * does so for a session that is about to end.
    */
   async update(depth: 'findings' | 'recordings' | 'final'): Promise<void> {
-    const { page } = this
-    if (page === null || !(await this.isRunning())) return this.endSession()
-    const report = await page.evaluate(watchInPage)
-    const { divergence, violations } = await page.evaluate(async () => {
-      const audit = await window.raft.verify()
-      await window.raft.debug.caughtUp()
+    const { connection } = this
+    if (connection === null || !(await connection.isRunning())) return this.endSession()
+    const report = await connection.evaluate(watchInScope, null)
+    const { divergence, violations } = await connection.evaluate(async ({ raft }) => {
+      const audit = await raft.verify()
+      await raft.debug.caughtUp()
       return audit
-    })
+    }, null)
     const session = this.add({ ...report, divergence, violations })
     for (const [id, branch] of session.branches) {
       branch.isVerified = id === report.live
       if (depth !== 'findings' || id !== report.live)
-        branch.recording = await readRecording(page, id)
+        branch.recording = await readRecording(connection, id)
     }
     this.sealed = depth === 'final' ? session : null
   }
@@ -166,11 +146,11 @@ export function addFindings(
     add({ invariant, sentence: `${invariant} is broken: ${detail}`, event })
 }
 
-async function readRecording(page: Page, branch: string): Promise<Recorded | string> {
+async function readRecording(connection: Connection, branch: string): Promise<Recorded | string> {
   try {
     // Playwright transfers text many times as fast as objects.
-    const { text, ...rest } = await page.evaluate(async (id) => {
-      const { header, records, stood } = await window.raft.debug.recording(Infinity, id)
+    const { text, ...rest } = await connection.evaluate(async ({ raft }, id) => {
+      const { header, records, stood } = await raft.debug.recording(Infinity, id)
       return { header, stood, text: JSON.stringify(records) }
     }, branch)
     return { ...rest, records: JSON.parse(text) }
@@ -179,16 +159,12 @@ async function readRecording(page: Page, branch: string): Promise<Recorded | str
   }
 }
 
-/** Starts the reports, once for each document, and resolves with the latest when the kit has it. Runs in the page. */
-async function watchInPage(): Promise<Report> {
-  const host = window as unknown as {
-    raftKitReport: (report: Report) => Promise<void>
-    raftKitLatest?: Promise<Report>
-  }
-  if (host.raftKitLatest !== undefined) return host.raftKitLatest
-  const { debug } = window.raft
-  const cluster = new URL(location.href).searchParams.get('cluster') ?? 'main'
-  const isStored = window.raft.state().storage !== 'memory'
+/** Starts the reports, once for each scope, and resolves with the latest when the kit has it. */
+async function watchInScope(scope: Scope & { raftKitLatest?: Promise<Report> }): Promise<Report> {
+  if (scope.raftKitLatest !== undefined) return scope.raftKitLatest
+  const { debug } = scope.raft
+  const cluster = new URL(scope.location.href).searchParams.get('cluster') ?? 'main'
+  const isStored = scope.raft.state().storage !== 'memory'
   /** The first branch of the sandbox. Any later session of it is a new cluster. */
   let restored: string | undefined
   let audit: Audit | null = null
@@ -206,8 +182,8 @@ async function watchInPage(): Promise<Report> {
     const isRestored = isStored && first === restored
     const report = { first, own, live, base, name, isRestored, divergence, violations }
     const text = JSON.stringify(report)
-    if (text !== sent) host.raftKitLatest = host.raftKitReport(report).then(() => report)
+    if (text !== sent) scope.raftKitLatest = scope.raftKitReport(report).then(() => report)
     sent = text
   })
-  return watchInPage()
+  return watchInScope(scope)
 }

@@ -1,179 +1,113 @@
-import type { JSHandle, Page } from '@playwright/test'
-
 import type { ServerState } from '../../src/playground/api/snapshot'
-import { checkOptions } from './names'
-
-/** A command of the load that was sent. */
-interface Asked {
-  readonly number: number
-  isAcknowledged: boolean
-}
+import { busyAdvice } from './calls'
+import type { Connection } from './connection'
+import { checkExactlyOnce } from './exactly-once'
+import { checkOptions, checkWholeNumber } from './names'
+import {
+  kinds,
+  readInScope,
+  startInScope,
+  type Asked,
+  type Kind,
+  type Order,
+  type Plan,
+  type Reading,
+} from './running-load'
 
 export interface LoadOptions {
   /** How many commands are sent; 100 by default. */
   readonly commands?: number
   /** How many wait for an answer at once; 5 by default. */
   readonly inFlight?: number
+  /** How many clients take turns, from 1 to 9; 3 by default. Each has its own session, and looks for the leader by itself. */
+  readonly clients?: number
+  /**
+   * The share of each kind of command, from 0 to 100; by default `{ put: 1, append: 1, increment: 1, cas: 1, get: 3 }`. A
+   * `put` writes a key of its own, `append` adds to `journal`, `increment` to `counter`, and `cas` swaps `register`. A `get`
+   * reads the key of the last acknowledged write.
+   */
+  readonly mix?: Readonly<Partial<Record<Kind, number>>>
   /** The beginning of the keys that it uses. */
   readonly prefix?: string
 }
 
-interface Running {
-  readonly asked: Asked[]
-  /** Resolves with the reason if the load was cut short, as by a fork or a breakpoint. */
-  readonly finished: Promise<string | null>
-  stop: () => void
-}
-
-/**
- * Sends many commands whose effects can be checked later. In turn, each puts a key of its own, appends its
- * number to a journal, or increments a counter. Acknowledged commands must have taken effect exactly once, the
- * others at most once.
- */
-export class Load {
-  private readonly running: JSHandle<Running>
-  private readonly prefix: string
-  /** The results at the end of the load. A reload of the page would lose them. */
-  private ended: readonly Asked[] | null = null
-
-  private constructor(running: JSHandle<Running>, prefix: string) {
-    this.running = running
-    this.prefix = prefix
-  }
-
-  static async start(page: Page, wanted: LoadOptions): Promise<Load> {
-    checkOptions(wanted, ['commands', 'inFlight', 'prefix'])
-    const { commands = 100, inFlight = 5, prefix = '' } = wanted
-    const options = { commands, inFlight, prefix }
-    const running = await page.evaluateHandle((given): Running => {
-      const { prefix: own } = given
-      const asked: Asked[] = []
-      let most = given.commands
-      let next = 0
-      const ask = (number: number) => {
-        if (number % 3 === 0) return window.raft.ask.put(`${own}key-${number}`, `value-${number}`)
-        if (number % 3 === 1) return window.raft.ask.append(`${own}journal`, `[${number}]`)
-        return window.raft.ask.increment(`${own}counter`)
-      }
-      const client = async () => {
-        while (next < most) {
-          const command = { number: next++, isAcknowledged: false }
-          asked.push(command)
-          const outcome = await ask(command.number)
-          command.isAcknowledged = outcome.type === 'done' && outcome.reply.type === 'ok'
-        }
-      }
-      const finished = Promise.all(Array.from({ length: given.inFlight }, client)).then(
-        () => null,
-        (error: Error) => {
-          most = 0
-          return error.message
-        },
-      )
-      return { asked, finished, stop: () => (most = 0) }
-    }, options)
-    return new Load(running, prefix)
-  }
-
-  /** Waits until this many more commands are acknowledged. */
-  async untilAcknowledged(more: number): Promise<void> {
-    await this.running.evaluate(async ({ asked }, wanted) => {
-      const acknowledged = () => asked.filter(({ isAcknowledged }) => isAcknowledged).length
-      const enough = acknowledged() + wanted
-      await window.raft.until(() => acknowledged() >= enough, { timeoutMs: 60_000 })
-    }, more)
-  }
-
+/** Many commands in the background, whose effects can be checked later. */
+export interface Load {
+  /** Waits until this many more commands are acknowledged. A `cas` that finds another value counts too. */
+  untilAcknowledged(more: number): Promise<void>
   /** Sends no more commands, and waits for the pending ones. */
-  async stop(): Promise<void> {
-    this.ended ??= await this.read(async ({ stop, finished, asked }) => {
-      stop()
-      await finished
-      return asked
-    })
-  }
-
+  stop(): Promise<void>
   /** Waits until all commands are sent, and answered or given up. */
-  async finish(): Promise<void> {
-    if (this.ended !== null) return
-    const problem = await this.read(({ finished }) => finished)
-    await this.stop()
-    if (problem !== null) throw new Error(problem)
-  }
-
+  finish(): Promise<void>
   /** Sends no more commands, and keeps the results so far without waiting. The kit calls it before a reload. */
-  async interrupt(): Promise<void> {
-    this.ended ??= await this.read(({ stop, asked }) => {
-      stop()
-      return asked
-    })
-  }
-
+  interrupt(): Promise<void>
   /** How many commands were acknowledged so far. */
-  async acknowledged(): Promise<number> {
-    return (await this.outcomes()).filter(({ isAcknowledged }) => isAcknowledged).length
-  }
-
+  acknowledged(): Promise<number>
   /**
    * Checks that a command was acknowledged, and that each of these servers executed every acknowledged command exactly
    * once and no other command twice. The kit calls it at the end of the test.
    */
-  async expectExactlyOnce(servers: readonly ServerState[]): Promise<void> {
-    const asked = await this.outcomes()
-    if (!asked.some(({ isAcknowledged }) => isAcknowledged))
-      throw new Error(
-        `None of the load’s ${asked.length} commands was acknowledged, so it shows nothing.`,
-      )
-    if (servers.length === 0) throw new Error('There is no server to check the load on.')
-    for (const { id, values } of servers) {
-      const problems = problemsOf(asked, (key) => values[this.prefix + key])
-      if (problems.length > 0)
-        throw new Error(
-          `On ${id}, the load did not take effect exactly once. ${problems.join(' ')}`,
-        )
-    }
+  expectExactlyOnce(servers: readonly ServerState[]): Promise<void>
+}
+
+export async function startLoad(
+  connection: Connection,
+  options: LoadOptions,
+  prefix = '',
+): Promise<Load> {
+  const plan = planOf(options, prefix)
+  await connection.evaluate(startInScope, plan)
+  /** The results at the end of the load. A reload of the page would lose them. */
+  let ended: readonly Asked[] | null = null
+
+  async function read(order: Order): Promise<Reading> {
+    const isWait = order === 'stop' || order === 'finish' || typeof order === 'number'
+    const reading = (await connection.isRunning())
+      ? await connection[isWait ? 'waitFor' : 'evaluate'](readInScope, { id: plan.id, order })
+      : null
+    if (reading === null) throw new Error('The results of a load were lost with its page.')
+    return reading
   }
 
-  private async outcomes(): Promise<readonly Asked[]> {
-    return this.ended ?? this.read(({ asked }) => asked)
-  }
-
-  private read<Result>(inPage: (running: Running) => Result | Promise<Result>): Promise<Result> {
-    return this.running.evaluate(inPage).catch((cause: unknown) => {
-      throw new Error('The results of a load were lost with its page.', { cause })
-    })
+  const outcomes = async () => ended ?? (await read('look')).asked
+  return {
+    async untilAcknowledged(more) {
+      checkWholeNumber('The number of commands', more, 0, Infinity)
+      const { problem } = await read(more)
+      if (problem !== null)
+        throw new Error(connection.page === null ? problem : `${problem}\n${busyAdvice}`)
+    },
+    async stop() {
+      ended ??= (await read('stop')).asked
+    },
+    async finish() {
+      if (ended !== null) return
+      const { asked, problem } = await read('finish')
+      ended = asked
+      if (problem !== null) throw new Error(problem)
+    },
+    async interrupt() {
+      ended ??= (await read('interrupt')).asked
+    },
+    acknowledged: async () =>
+      (await outcomes()).filter(({ isAcknowledged }) => isAcknowledged).length,
+    expectExactlyOnce: async (servers) => checkExactlyOnce(await outcomes(), servers, plan.prefix),
   }
 }
 
-function problemsOf(
-  asked: readonly Asked[],
-  valueOf: (key: string) => string | undefined,
-): readonly string[] {
-  const journal = [...(valueOf('journal') ?? '').matchAll(/\[(\d+)\]/g)].map((match) =>
-    Number(match[1]),
-  )
-  const written = new Set(journal)
-  const acknowledged = (kind: number) =>
-    asked.flatMap(({ number, isAcknowledged }) =>
-      isAcknowledged && number % 3 === kind ? [number] : [],
-    )
-  const lost = [
-    ...acknowledged(0).filter((number) => valueOf(`key-${number}`) !== `value-${number}`),
-    ...acknowledged(1).filter((number) => !written.has(number)),
-  ]
-  const twice = journal.filter((number, i) => journal.indexOf(number) !== i)
-  const counter = Number(valueOf('counter') ?? 0)
-  const [least, most] = [
-    acknowledged(2).length,
-    asked.filter(({ number }) => number % 3 === 2).length,
-  ]
-  const list = (numbers: readonly number[]) =>
-    `${numbers.slice(0, 20).join(', ')}${numbers.length > 20 ? ' …' : ''}`
-  return [
-    ...(lost.length > 0 ? [`Lost commands: ${list(lost)}.`] : []),
-    ...(twice.length > 0 ? [`Executed twice: ${list(twice)}.`] : []),
-    ...(counter >= least && counter <= most
-      ? []
-      : [`The counter is ${counter} after ${most} increments, ${least} of them acknowledged.`]),
-  ]
+function planOf(options: LoadOptions, usualPrefix: string): Plan {
+  checkOptions(options, ['commands', 'inFlight', 'clients', 'mix', 'prefix'])
+  const { commands = 100, inFlight = 5, clients = 3, prefix = usualPrefix } = options
+  const { mix = { put: 1, append: 1, increment: 1, cas: 1, get: 3 } } = options
+  if (commands !== Infinity) checkWholeNumber('“commands”', commands, 1, Infinity)
+  checkWholeNumber('“inFlight”', inFlight, 1, 10_000)
+  checkWholeNumber('“clients”', clients, 1, 9)
+  if (typeof prefix !== 'string') throw new Error('“prefix” must be a text.')
+  checkOptions(mix, kinds)
+  for (const kind of kinds) checkWholeNumber(`The share of ${kind}`, mix[kind] ?? 0, 0, 100)
+  const turns = Array.from({ length: 100 }, (_, round) =>
+    kinds.filter((kind) => (mix[kind] ?? 0) > round),
+  ).flat()
+  if (turns.length === 0) throw new Error('“mix” must give one kind of command a share.')
+  return { id: crypto.randomUUID(), commands, inFlight, clients, prefix, turns }
 }

@@ -1,20 +1,25 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-
 import { expect as base, type ExpectMatcherState, type MatcherReturnType } from '@playwright/test'
 
 import { escapeControls } from '../../src/core/lib/printable'
 import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 import type { Invariant } from '../../src/core/invariants/checker'
 import { scenarioNames } from '../../src/core/invariants/scenario-names'
-import { partsOf, watchedOf, type Cluster } from './cluster'
-import { NotCommitted, until } from './in-page'
+import { connectionOf, partsOf, watchedOf, type Cluster } from './cluster'
+import { NotCommitted, until } from './calls'
 import { checkName, checkOptions } from './names'
-import { hasLeader, oneServer, type LeaderWanted, type Servers, type Who } from './servers'
+import {
+  hasLeader,
+  isServerState,
+  oneServer,
+  type LeaderWanted,
+  type Servers,
+  type Who,
+} from './servers'
 import { callersOf, takeStep, titleOf } from './steps'
 import { findingsOf, linearizabilityOf, type Verdict } from './verdicts'
 
 interface Waiting {
-  /** How long to wait for the state, in milliseconds. */
+  /** How long to wait for the state, in milliseconds. In a simulated cluster, they are of its time. */
   readonly timeout?: number
 }
 
@@ -28,7 +33,7 @@ const matchers = {
     wanted: Who | (LeaderWanted & Waiting) = {},
     options: Waiting = {},
   ) {
-    const given = typeof wanted === 'string' ? { server: wanted } : wanted
+    const given = typeof wanted === 'string' || isServerState(wanted) ? { server: wanted } : wanted
     checkOptions(given, ['server', 'not', 'after', 'timeout'])
     const { server, not, after, ...waiting } = given
     if (after !== undefined && !Number.isFinite(after)) throw new Error('“after” must be a term.')
@@ -56,9 +61,9 @@ const matchers = {
     const { on: who = 'all', ...waiting } = options
     const on = who === 'all' || who === 'none' ? who : await oneServer(cluster, who)
     const result = await waiter(this, cluster, waiting)('toHold', holds, { key, value, on })
-    const held = await cluster.page.evaluate(
-      (name) =>
-        window.raft
+    const held = await connectionOf(cluster).evaluate(
+      ({ raft }, name) =>
+        raft
           .state()
           .servers.map(
             ({ id, isUp, values }) =>
@@ -88,10 +93,13 @@ const matchers = {
   async toBreak(cluster: Cluster, invariant: Invariant | (string & {}), options: Waiting = {}) {
     checkName('invariant', invariant, Object.keys(scenarioNames))
     const judge = invariant === 'Linearizability' ? judgeHistory : judgeInvariant
-    const deadline = Date.now() + timeoutOf(this, cluster, options)
+    const connection = connectionOf(cluster)
+    const deadline = connection.now() + timeoutOf(this, cluster, options)
     let verdict = await judge(cluster, invariant)
-    while (!this.isNot && verdict.type !== 'broken' && Date.now() < deadline) {
-      await sleep(pollMs)
+    for (let ms = pollMs; !this.isNot && verdict.type !== 'broken'; ms *= 1.5) {
+      const left = deadline - connection.now()
+      if (left <= 0) break
+      await connection.sleep(Math.min(ms, left))
       verdict = await judge(cluster, invariant)
     }
     if (!this.isNot && verdict.type === 'broken' && judge === judgeInvariant)
@@ -108,7 +116,7 @@ const matchers = {
     const { on, ...waiting } = options
     const server = on === undefined ? undefined : await oneServer(cluster, on)
     await until(
-      cluster.page,
+      connectionOf(cluster),
       ({ mode }) => mode === 'live',
       null,
       timeoutOf(this, cluster, waiting),
@@ -172,10 +180,8 @@ function unknownIfDiverged(findings: ReturnType<typeof findingsOf>): Verdict | n
   return { type: 'unknown', sentence: `Not known. ${divergence.sentence}` }
 }
 
-let probeCount = 0
-
 async function judgeCommit(cluster: Cluster, server: string | undefined): Promise<Verdict> {
-  const key = `probe-${++probeCount}`
+  const key = `probe-${++watchedOf(cluster).probeCount}`
   const failure = await cluster.get(key, server, 'log').then(
     () => null,
     (error: unknown) => {
@@ -222,7 +228,12 @@ function waiter(matcher: ExpectMatcherState, cluster: Cluster, options: Waiting)
     predicate: (state: RaftState, argument: A & Negatable) => boolean,
     argument: A,
   ): Promise<MatcherReturnType> => {
-    const failure = await until(cluster.page, predicate, { ...argument, isNot }, timeoutMs).then(
+    const failure = await until(
+      connectionOf(cluster),
+      predicate,
+      { ...argument, isNot },
+      timeoutMs,
+    ).then(
       () => null,
       (error: Error) => error.message,
     )
@@ -242,7 +253,7 @@ interface Held {
   readonly on: string
 }
 
-/* The predicates run in the page, so each of them stands alone. */
+/* The predicates may run in a page, so each of them stands alone. */
 
 function holds({ servers }: RaftState, { key, value, on, isNot }: Negatable & Held): boolean {
   const asked = servers.filter(({ id, isUp }) => isUp && [id, 'all', 'none'].includes(on))

@@ -1,3 +1,5 @@
+import { inspect } from 'node:util'
+
 import { unknownName } from '../../src/core/lib/near-word'
 
 /** Throws for a name that is not among the known ones. A misspelt name must not make a test pass. */
@@ -13,4 +15,10 @@ export function checkOptions<Options extends object>(
   if (typeof options !== 'object' || options === null)
     throw new Error(`Expected options such as { ${known.join(', ')} }, not ${String(options)}.`)
   for (const name of Object.keys(options)) checkName('option', name, known)
+}
+
+export function checkWholeNumber(what: string, given: unknown, least: number, most: number): void {
+  if (Number.isInteger(given) && Number(given) >= least && Number(given) <= most) return
+  const range = most === Infinity ? `from ${least}` : `from ${least} to ${most}`
+  throw new Error(`${what} must be a whole number ${range}, not ${inspect(given)}.`)
 }

@@ -1,18 +1,13 @@
 import { test, type Page, type Request, type Route } from '@playwright/test'
 
 import { printable } from '../../src/core/lib/printable'
+import type { HttpReply } from './connection'
 import type { Gate } from './hold'
 import { presentIn, type TestStep } from './steps'
 import type { RequestFault, Watched } from './watched'
 
-export interface Reply {
-  readonly status: number
-  readonly headers: [string, string][]
-  readonly body: Uint8Array
-}
-
 /** Prepares a request for the cluster, and returns the function that sends it. Throws if the request has no path. */
-export type Responder = (request: Request) => () => Promise<Reply | null>
+export type Responder = (request: Request) => () => Promise<HttpReply | null>
 
 /** Takes a routed request through the test's faults to the cluster and back. The test's steps tell each stage. */
 export function answer(watched: Watched, route: Route, responder: Responder): Promise<void> {
@@ -72,7 +67,7 @@ class RoutedRequest {
     await this.waitAt(fault, 'is held before it reaches the cluster')
     // The reply is chosen now, because the cluster may answer a later request first.
     const replyHold = this.takeFault('holdNextReply')
-    const reply = await this.watched.ledger
+    const reply = await this.watched.connection
       .isRunning()
       .then((isRunning) => (isRunning ? send() : null))
       .catch(() => null)
@@ -87,7 +82,11 @@ class RoutedRequest {
   private takeFault(...types: readonly RequestFault['type'][]): RequestFault | undefined {
     const method = this.request.method()
     const fault = this.watched.requestFaults.find(
-      (each) => types.includes(each.type) && each.left > 0 && (each.method ?? method) === method,
+      (each) =>
+        types.includes(each.type) &&
+        each.left > 0 &&
+        (each.method ?? method) === method &&
+        each.chosen?.has(this.request) !== false,
     )
     if (fault?.gate !== undefined) fault.gate.isTaken = true
     return fault && Object.assign(fault, { left: fault.left - 1, isUsed: true })
@@ -103,7 +102,7 @@ class RoutedRequest {
     this.note('is released')
   }
 
-  private async deliver(reply: Reply): Promise<void> {
+  private async deliver(reply: HttpReply): Promise<void> {
     this.isAwaited = false
     await fulfill(this.route, reply)
     const outcome = (await this.isReceived)
@@ -134,13 +133,16 @@ class RoutedRequest {
       callers: [],
       before: null,
       after: null,
+      isPending: false,
     }
     watched.steps.push(step)
-    void presentIn(watched.page).then((now) => Object.assign(step, { before: now, after: now }))
+    void presentIn(watched.connection).then((now) =>
+      Object.assign(step, { before: now, after: now }),
+    )
   }
 }
 
-export function errorReply(status: number, error: string): Reply {
+export function errorReply(status: number, error: string): HttpReply {
   const body = Buffer.from(JSON.stringify({ error }))
   return { status, headers: [['content-type', 'application/json']], body }
 }
@@ -175,11 +177,17 @@ function bodyText(body: Uint8Array | null): string {
 }
 
 /** Playwright allows the page's origin, but doesn't let the page read headers such as `ETag`. */
-function fulfill(route: Route, { status, headers, body }: Reply): Promise<void> {
+function fulfill(route: Route, { status, headers, body }: HttpReply): Promise<void> {
   const exposed = headers.map(([name]) => name).join(', ')
+  // Only cookies come in several lines, and Playwright takes them as one text.
+  const cookies = headers.flatMap(([name, value]) => (name === 'set-cookie' ? [value] : []))
   return route.fulfill({
     status,
-    headers: { ...Object.fromEntries(headers), 'access-control-expose-headers': exposed },
+    headers: {
+      ...Object.fromEntries(headers),
+      ...(cookies.length > 0 && { 'set-cookie': cookies.join('\n') }),
+      'access-control-expose-headers': exposed,
+    },
     body: Buffer.from(body),
   })
 }

@@ -1,18 +1,21 @@
-import type { Page } from '@playwright/test'
-
 import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
-import { until } from './in-page'
+import { call, until } from './calls'
+import type { Connection } from './connection'
 import { checkName, checkOptions } from './names'
 
-/** A server by its name, such as `S1`, or by what it is: any follower, or all servers. */
-export type Who = 'leader' | 'follower' | 'all' | (string & {})
+/** A server by its name, such as `S1`, as the kit has returned it, or by what it is: any follower, or all servers. */
+export type Who = 'leader' | 'follower' | 'all' | (string & {}) | Pick<ServerState, 'id'>
+
+export function isServerState(value: unknown): value is Pick<ServerState, 'id'> {
+  return typeof (value as Partial<ServerState> | null)?.id === 'string'
+}
 
 /** One or more servers: a name, a role, or a list of them. */
 export type Servers = Who | readonly Who[]
 
 const roles: readonly string[] = ['leader', 'follower', 'all']
 
-/** Finds servers in the page's cluster. */
+/** Finds servers in the cluster. */
 export interface ServerFinder {
   /** The cluster as plain data, as from `raft.state()`. */
   state(): Promise<RaftState>
@@ -22,12 +25,12 @@ export interface ServerFinder {
   servers(who: Servers): Promise<readonly string[]>
 }
 
-export function serverFinderIn(page: Page, timeoutMs: number): ServerFinder {
+export function serverFinderIn(connection: Connection, timeoutMs: number): ServerFinder {
   /** The leader, and its followers at the same moment. */
   async function led(options: { readonly after?: number } = {}) {
     checkOptions(options, ['after'])
     const wanted = { ...options, isNot: false }
-    const state = await until(page, hasLeader, wanted, timeoutMs)
+    const state = await until(connection, hasLeader, wanted, timeoutMs)
     const leader = state.servers.find(({ id }) => hasLeader(state, { ...wanted, server: id }))
     if (leader === undefined) throw new Error('The state that was waited for has no leader.')
     const others = state.servers.filter(({ role }) => role === 'follower')
@@ -36,19 +39,23 @@ export function serverFinderIn(page: Page, timeoutMs: number): ServerFinder {
   }
 
   async function serversOf(who: Who): Promise<readonly string[]> {
+    if (isServerState(who)) return serversOf(who.id)
     if (who === 'leader') return [(await led()).leader.id]
     if (who === 'follower') {
       const { follower } = await led()
       if (follower === undefined) throw new Error('This cluster has no follower.')
       return [follower.id]
     }
-    const all = await page.evaluate(() => window.raft.state().servers.map(({ id }) => id))
+    const all = await connection.evaluate(
+      ({ raft }) => raft.state().servers.map(({ id }) => id),
+      null,
+    )
     checkName('server', who, [...all, ...roles])
     return who === 'all' ? all : [who]
   }
 
   return {
-    state: () => page.evaluate(() => window.raft.state()),
+    state: () => call(connection, 'state', []),
     leader: async (options) => (await led(options)).leader,
     async servers(who) {
       const list = [who].flat()
@@ -64,25 +71,26 @@ export function serverFinderIn(page: Page, timeoutMs: number): ServerFinder {
 export async function oneServer(find: ServerFinder, who: Who): Promise<string> {
   const [id, ...others] = await find.servers(who)
   if (id === undefined || others.length > 0)
-    throw new Error(`One server is needed here, not ${who}.`)
+    throw new Error(`One server is needed here, not ${[id, ...others].join(', ')}.`)
   return id
 }
 
 /** The fields of requests that name servers, also in lists and objects. */
 const serverFields = new Set(['server', 'servers', 'voters', 'groups', 'from', 'to', 'which'])
 
-/** Replaces `leader`, `follower` and `all` in the fields that name servers. The page checks all other names. */
+/** Puts names in the place of roles and states, in the fields that name servers. The cluster checks all other names. */
 export async function resolveRoles<Fields extends object>(
   find: ServerFinder,
   fields: Fields,
 ): Promise<Fields> {
-  const isRole = (value: unknown): value is Who => roles.includes(value as string)
+  const needsName = (value: unknown): value is Who =>
+    roles.includes(value as string) || isServerState(value)
   const resolve = async (value: unknown): Promise<unknown> => {
-    if (isRole(value)) return oneServer(find, value)
+    if (needsName(value)) return oneServer(find, value)
     if (typeof value !== 'object' || value === null) return value
     if (!Array.isArray(value)) return resolveRoles(find, value)
     const lists = value.map(async (each) =>
-      isRole(each) ? find.servers(each) : [await resolve(each)],
+      needsName(each) ? find.servers(each) : [await resolve(each)],
     )
     return (await Promise.all(lists)).flat()
   }
@@ -100,7 +108,7 @@ export interface LeaderWanted {
   readonly after?: number
 }
 
-/** Whether a majority of its voters follows such a leader. Runs in the page, so it stands alone. */
+/** Whether a majority of its voters follows such a leader. It may run in a page, so it stands alone. */
 export function hasLeader(
   { servers, mode, links }: RaftState,
   { server, not, after = 0, isNot }: LeaderWanted & { readonly isNot: boolean },

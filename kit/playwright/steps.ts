@@ -5,6 +5,8 @@ import type { BrowserContext, Location, Page, TestInfoError } from '@playwright/
 
 import { printable } from '../../src/core/lib/printable'
 import type { Point } from '../../src/playground/debug/debugger'
+import type { Connection } from './connection'
+import { isServerState } from './servers'
 
 interface Moment extends Point {
   /** The run that the branch began with, which its forks share. */
@@ -22,33 +24,40 @@ export interface TestStep {
   readonly callers: readonly Location[]
   readonly before: Moment | null
   after: Moment | null
+  isPending: boolean
 }
 
 /** Adds a step to the list and carries it out. An error gets the step's callers as its stack. */
 export async function takeStep<Answer>(
-  { page, steps }: { readonly page: Page; readonly steps: TestStep[] },
+  { connection, steps }: { readonly connection: Connection; readonly steps: TestStep[] },
   named: Pick<TestStep, 'type' | 'title' | 'callers'>,
   act: () => Answer | Promise<Answer>,
 ): Promise<Answer> {
-  const step: TestStep = { ...named, before: await presentIn(page), after: null }
+  const step: TestStep = {
+    ...named,
+    before: await presentIn(connection),
+    after: null,
+    isPending: true,
+  }
   steps.push(step)
   try {
     return await act()
   } catch (error) {
     throw error instanceof Error ? withCallers(error, step.callers) : error
   } finally {
-    step.after = await presentIn(page)
+    step.isPending = false
+    step.after = await presentIn(connection)
   }
 }
 
 /** The end of the live branch; null if the page runs no cluster. */
-export function presentIn(page: Page): Promise<Moment | null> {
-  return page
-    .evaluate(() => {
-      const { live, branches } = window.raft.debug.state()
+export function presentIn(connection: Connection): Promise<Moment | null> {
+  return connection
+    .evaluate(({ raft }) => {
+      const { live, branches } = raft.debug.state()
       const found = branches.find(({ id }) => id === live)
       return found ? { run: found.header.run, branch: live, event: found.length } : null
-    })
+    }, null)
     .catch(() => null)
 }
 
@@ -100,13 +109,18 @@ export function withCallers(error: Error, callers: readonly Location[]): Error {
 
 /** A call as the title of a step: `put x 1`. */
 export function titleOf(name: string, values: readonly unknown[]): string {
-  const words = values.map((value) => {
+  const words = values.map(withNames).map((value) => {
     if (typeof value === 'string') return value
     if (typeof value === 'function') return 'function'
     if (isContext(value)) return 'context'
     return isPage(value) ? 'page' : inspect(value, { breakLength: Infinity })
   })
   return [name, ...words.map((word) => printable(word.replaceAll(/\s+/g, ' '), 40))].join(' ')
+}
+
+function withNames(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withNames)
+  return isServerState(value) ? value.id : value
 }
 
 export function isContext(value: unknown): value is BrowserContext {

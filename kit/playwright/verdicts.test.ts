@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { createRaftApi } from '../../src/playground/api/window-raft'
 import { openSimulatedCluster } from '../../src/runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../../src/playground/debug/open-debugger'
+import { pagePorts } from '../../src/playground/page-ports'
 import { createClusterStore } from '../../src/playground/store/cluster-store'
 import { plainHeader } from '../../src/core/world/testing/header'
 import type { BranchCopy, Session } from './ledger'
@@ -11,7 +12,7 @@ import { findingsOf, linearizabilityOf } from './verdicts'
 /** The branches of a scenario, of which the page has reported no findings. */
 async function sessionOf(text: string): Promise<Session> {
   const debug = openDebugger(openSimulatedCluster(plainHeader))
-  await createRaftApi(debug, createClusterStore(debug)).scenario(text)
+  await createRaftApi(debug, createClusterStore(debug), pagePorts).scenario(text)
   const branches = new Map<string, BranchCopy>()
   for (const { id, base } of debug.state().branches)
     branches.set(id, {

@@ -1,11 +1,13 @@
-import type { BrowserContext, Page } from '@playwright/test'
+import type { BrowserContext, Page, Request, Route } from '@playwright/test'
 
 import type { ServerState } from '../../src/playground/api/snapshot'
-import { hasOwnRun, parseRoute } from '../../src/route'
+import { branchesIn, continueBranch, until } from './calls'
+import type { Connection } from './connection'
 import type { Gate } from './hold'
-import { branchesIn, continueBranch, until } from './in-page'
 import { Ledger } from './ledger'
-import { Load, type LoadOptions } from './load'
+import { startLoad, type Load, type LoadOptions } from './load'
+import { connectToPage } from './page-connection'
+import { beforePageLeaves } from './page-leaving'
 import type { TestStep } from './steps'
 
 /** A fault that waits for routed requests. */
@@ -14,18 +16,32 @@ export interface RequestFault {
   /** Only a hold has one. */
   readonly gate?: Gate
   readonly method?: string
+  /** The requests whose address matches the fault's `url`, if it has one. */
+  readonly chosen?: WeakSet<Request>
   readonly status?: number
   /** How many more requests it affects. */
   left: number
   isUsed: boolean
 }
 
+/**
+ * What is routed. Only Playwright knows how a pattern matches, so a fault's `url` is a route too, which marks the request
+ * and passes it on. Later routes are asked first.
+ */
+export interface Routed {
+  readonly targets: Set<Page | BrowserContext>
+  readonly markers: {
+    readonly url: Parameters<Page['route']>[0]
+    readonly mark: (route: Route) => Promise<void>
+  }[]
+}
+
 /** One cluster of a test, through all the pages that run it: what the fixture checks at the end. */
 export class Watched {
   readonly ledger: Ledger
   readonly timeoutMs: number
-  /** The page that ran the cluster last. */
-  page: Page
+  /** To the page that ran the cluster last, or to the simulator. */
+  connection: Connection
   /** Whether the test expected an invariant to break. Others may then break, too. */
   mayBreak = false
   /** Failures of checks that had to run before the end of the test. */
@@ -35,49 +51,44 @@ export class Watched {
   isFinished = false
   /** The methods that the routes can answer. Empty until a page of the test is routed. */
   readonly routedMethods = new Set<string>()
+  readonly routed: Routed = { targets: new Set(), markers: [] }
   readonly routedPages: Page[] = []
   requestCount = 0
+  probeCount = 0
   readonly requestFaults: RequestFault[] = []
   /** The loads that are not checked yet, with the branch that each ran in. */
   private loads: { readonly load: Load; readonly branch: string }[] = []
   private loadCount = 0
   private loadAddress = ''
 
-  constructor(page: Page, site: string, timeoutMs: number) {
+  constructor(connection: Connection, site: string, timeoutMs: number) {
     this.ledger = new Ledger(site)
-    this.page = page
+    this.connection = connection
     this.timeoutMs = timeoutMs
   }
 
-  /** Playwright has no event before a page goes away, so the methods that make it go are wrapped. */
-  async attach(page: Page): Promise<void> {
-    this.page = page
-    await this.ledger.attach(page)
-    const leave = async (isForGood: boolean) => {
-      if (this.page === page && !this.isFinished) await this.beforeLeaving(isForGood)
-    }
-    runBefore(page, 'reload', () => leave(false))
-    runBefore(page, 'close', () => leave(false))
-    runBefore(page.context(), 'close', () => leave(true))
-    runBefore(page, 'goto', async (address) => {
-      const from = new URL(page.url())
-      const to = URL.canParse(String(address), from)
-        ? new URL(String(address), from)
-        : new URL('about:blank')
-      const isSameDocument = to.hash !== '' && to.href.split('#')[0] === from.href.split('#')[0]
-      if (!isSameDocument)
-        await leave(to.origin === from.origin && clusterName(to) !== clusterName(from))
-      else if (bringsRun(from) || bringsRun(to)) await leave(true)
+  async attach(connection: Connection): Promise<void> {
+    this.connection = connection
+    await this.ledger.attach(connection)
+    if (connection.page === null) return
+    beforePageLeaves(connection.page, async (isForGood) => {
+      if (this.connection === connection && !this.isFinished) await this.beforeLeaving(isForGood)
     })
   }
 
   async startLoad(options: LoadOptions): Promise<Load> {
-    const prefix = ++this.loadCount === 1 ? '' : `load-${this.loadCount}-`
-    const branch = (await branchesIn(this.page)).live
-    const load = await Load.start(this.page, { prefix, ...options })
+    const { connection } = this
+    const prefix = this.loadCount === 0 ? '' : `load-${this.loadCount + 1}-`
+    this.loadCount++
+    const branch = (await branchesIn(connection)).live
+    const load = await startLoad(connection, options, prefix)
     this.loads.push({ load, branch })
-    this.loadAddress = this.page.url().replace(/#.*/, '')
+    this.loadAddress = connection.page?.url().replace(/#.*/, '') ?? ''
     return load
+  }
+
+  hasLoads(): boolean {
+    return this.loads.length > 0
   }
 
   /** Saves what the page is about to forget. `isForGood`: no later page continues the databases. */
@@ -97,12 +108,12 @@ export class Watched {
     if (loads.length === 0) return
     this.loads = []
     try {
-      if (!(await this.ledger.isRunning())) await this.reopen()
+      if (!(await this.connection.isRunning())) await this.reopen()
       for (const [branch, group] of Map.groupBy(loads, (each) => each.branch)) {
-        await continueBranch(this.page, branch)
-        await letTimeRun(this.page)
+        await continueBranch(this.connection, branch)
+        await letTimeRun(this.connection)
         await Promise.all(group.map(({ load }) => load.stop()))
-        const servers = await heal(this.page, this.timeoutMs)
+        const servers = await heal(this.connection, this.timeoutMs)
         for (const { load } of group) await load.expectExactlyOnce(servers)
       }
     } catch (error) {
@@ -112,79 +123,62 @@ export class Watched {
 
   /** The next page knows only the branch that has the disks, so a load of any other branch must be checked now. */
   private async checkLoadsBesideDisks(): Promise<void> {
-    if (this.loads.length === 0 || !(await this.ledger.isRunning())) return
-    const { own, ids } = await branchesIn(this.page)
+    if (this.loads.length === 0 || !(await this.connection.isRunning())) return
+    const { own, ids } = await branchesIn(this.connection)
     const branchOf = (branch: string) => (ids.includes(branch) ? branch : ids[0])
     if (this.loads.every(({ branch }) => branchOf(branch) === own)) return
     await this.checkLoads()
-    await continueBranch(this.page, own)
+    await continueBranch(this.connection, own)
   }
 
   private async reopen(): Promise<void> {
-    await this.attach(await this.page.context().newPage())
-    await this.page.goto(this.loadAddress)
-    await untilReady(this.page)
+    const page = await pageOf(this.connection, 'A closed cluster').context().newPage()
+    await this.attach(connectToPage(page, this.ledger.site))
+    await page.goto(this.loadAddress)
+    await untilReady(this.connection)
   }
 }
 
+/** The tab of a cluster. Throws for a simulated one, with a sentence about `what`. */
+export function pageOf({ page }: Connection, what: string): Page {
+  if (page !== null) return page
+  throw new Error(
+    `${what} needs a real page, and this cluster is simulated: leave \`simulated\` out.`,
+  )
+}
+
 /** Waits until the page has its cluster, and every server has started or refused to. */
-export async function untilReady(page: Page): Promise<void> {
-  await page.waitForFunction(() => 'raft' in window)
+export async function untilReady(connection: Connection): Promise<void> {
+  await connection.page?.waitForFunction(() => 'raft' in window)
   await until(
-    page,
+    connection,
     ({ servers }) => servers.every(({ status }) => status !== 'starting'),
     null,
     60_000,
   )
 }
 
-function runBefore<Owner extends Page | BrowserContext>(
-  owner: Owner,
-  method: keyof Owner,
-  hook: (first: unknown) => Promise<void>,
-): void {
-  const original = owner[method] as (...values: readonly unknown[]) => Promise<unknown>
-  Object.assign(owner, {
-    async [method](...values: readonly unknown[]) {
-      await hook(values[0])
-      return original.apply(owner, [...values])
-    },
-  })
-}
-
-function clusterName({ searchParams }: URL): string {
-  return searchParams.get('cluster') ?? 'main'
-}
-
-/** Whether an address is that of a demo, a lesson or a link, whose run takes the place of the test's cluster. */
-function bringsRun({ hash }: URL): boolean {
-  const page = parseRoute(hash)
-  return page !== null && hasOwnRun(page)
-}
-
-function letTimeRun(page: Page): Promise<void> {
-  return page.evaluate(async () => {
-    const { raft } = window
+function letTimeRun(connection: Connection): Promise<void> {
+  return connection.evaluate(async ({ raft }) => {
     if (raft.state().speed > 0) return
     await raft.setSpeed(1)
     await raft.play()
-  })
+  }, null)
 }
 
 /** Ends cuts, loss, crashes and freezes, waits until every member has everything, and returns the members. */
-async function heal(page: Page, timeoutMs: number): Promise<readonly ServerState[]> {
-  await page.evaluate(async () => {
-    const { raft } = window
+async function heal(connection: Connection, timeoutMs: number): Promise<readonly ServerState[]> {
+  await connection.evaluate(async ({ raft }) => {
     await raft.heal()
     await raft.link({ type: 'servers' }, { ...raft.state().links.servers, lossPercent: 0 })
     for (const { id, isUp, status } of raft.state().servers) {
       if (!isUp && status !== 'starting') await raft.restart(id)
       if (status === 'frozen') await raft.thaw(id)
     }
-  })
-  // Runs in the page, so it stands alone. A removed server has no progress at the leader.
+  }, null)
+  // A removed server has no progress at the leader.
   const { servers } = await until(
-    page,
+    connection,
     ({ servers: all }) => {
       const [leader] = all
         .filter(({ role }) => role === 'leader')

@@ -4,6 +4,7 @@ import { openLiveCluster } from '../runtime/cluster/live/live-cluster'
 import { defaultSettings } from '../runtime/cluster/reload/settings'
 import { openDebugger } from '../playground/debug/open-debugger'
 import { defaultLinkRule, type LinkRule } from '../core/server/links'
+import { pagePorts } from '../playground/page-ports'
 import { createClusterStore } from '../playground/store/cluster-store'
 import { serverNames } from '../core/world/bounds'
 import type { Subject } from './closed-loop'
@@ -32,7 +33,7 @@ export async function openRaft(servers: number): Promise<RaftSubject> {
     saveSettings: () => {},
   })
   const debug = openDebugger(live)
-  const raft = createRaftApi(debug, createClusterStore(debug))
+  const raft = createRaftApi(debug, createClusterStore(debug), pagePorts)
 
   async function put(key: string, value: string): Promise<void> {
     // Not `raft.put`, which also waits until the page shows the result.

@@ -79,12 +79,16 @@ function againstTheRest(request: Request, { servers }: World): Request {
   return { ...request, groups: [side, rest] }
 }
 
+/** A client with such an id starts with its first command. What follows the dot tells it from those of earlier runs. */
+const furtherClient = /^C[2-9]\.[\w-]{1,40}$/u
+
 /** A name that no server or client of this cluster has, or null. */
 function strangerIn(request: Request, world: World): string | null {
   const named: (string | null)[] = []
   if ('server' in request) named.push(request.server)
   const client = request.type === 'wake' || 'key' in request ? request.client : undefined
-  if (client !== undefined && !Object.hasOwn(world.clients, client))
+  const isToStart = 'key' in request && furtherClient.test(client ?? '')
+  if (client !== undefined && !isToStart && !Object.hasOwn(world.clients, client))
     return `There is no client ${brief(client)}.`
   if ('from' in request) named.push(request.from, request.to)
   if (request.type === 'transfer') named.push(request.to)

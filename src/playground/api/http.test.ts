@@ -4,9 +4,10 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import type { ClientResult } from '../../core/client/client'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import type { Cluster } from '../../runtime/cluster/cluster'
-import { openRunningCluster } from '../../runtime/cluster/testing/running-cluster'
+import { openAnsweringCluster } from '../../runtime/cluster/testing/answering-cluster'
 import { openDebugger } from '../debug/open-debugger'
 import { serverId } from '../../core/raft/index'
+import { pagePorts } from '../page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import { newHealth } from '../store/health'
 import { noLatencies, withLatency } from '../store/latencies'
@@ -25,7 +26,7 @@ interface Page {
 function open(cluster: Cluster): Page {
   const debug = openDebugger(cluster)
   const store = createClusterStore(debug)
-  return { raft: createRaftApi(debug, store), http: createHttp(debug, store) }
+  return { raft: createRaftApi(debug, store, pagePorts), http: createHttp(debug, store, pagePorts) }
 }
 
 /** A request such as `PUT kv/x`, and its answer: the status, the headers that matter, and the body. */
@@ -66,7 +67,7 @@ const redirected = 'is not confirmed – that server does not lead: S1 does.'
 const conflict = '409 cas x is not confirmed – x holds 3: nothing was changed.'
 
 describe('a cluster with a leader', () => {
-  const page = open(openRunningCluster())
+  const page = open(openAnsweringCluster())
   beforeAll(() => page.raft.timeout('S1'))
 
   it.each<Exchange>([
@@ -168,7 +169,7 @@ describe('a cluster with a leader', () => {
 })
 
 describe('HEAD and If-Match: *', () => {
-  const page = open(openRunningCluster())
+  const page = open(openAnsweringCluster())
   const headers = { 'If-Match': '*' }
   const absent = '409 There is no key x: nothing was changed.'
   beforeAll(() => page.raft.timeout('S1'))
@@ -189,7 +190,7 @@ describe('HEAD and If-Match: *', () => {
   ] as const)(
     'another client’s $type between the read and the write',
     async ({ type, says, value }) => {
-      const cluster = openRunningCluster()
+      const cluster = openAnsweringCluster()
       const racing: Page = open({
         ...cluster,
         async request(request) {
@@ -240,7 +241,7 @@ describe('a command without success', () => {
   })
 
   it('is foreseen by the health', async () => {
-    const page = open(openRunningCluster())
+    const page = open(openAnsweringCluster())
     const health = (says: string) =>
       expectExchange(page, { ask: 'GET health', says: `503 Retry-After: 1 ${says}` })
     await health('There is no leader.')
@@ -253,7 +254,7 @@ describe('a command without success', () => {
 })
 
 it('metrics are in the text format of Prometheus', async () => {
-  const page = open(openRunningCluster())
+  const page = open(openAnsweringCluster())
   // The first request begins to count.
   await answerTo(page.http, { ask: 'GET metrics' })
   await page.raft.timeout('S1')
@@ -268,7 +269,7 @@ it('metrics are in the text format of Prometheus', async () => {
 
 it('a summary has the sum of its observations, in seconds', () => {
   const commitLatency = withLatency(withLatency(noLatencies, 250_000, 2), 1_000_000)
-  const { servers } = open(openRunningCluster()).raft.state()
+  const { servers } = open(openAnsweringCluster()).raft.state()
   const text = metricsText(servers, { [serverId('S1')]: { ...newHealth, commitLatency } })
   expect(text).toContain(
     'raft_commit_duration_seconds_sum{server="S1"} 1.5\nraft_commit_duration_seconds_count{server="S1"} 3',
@@ -276,7 +277,7 @@ it('a summary has the sum of its observations, in seconds', () => {
 })
 
 it('the OpenAPI document has every status that was answered above, and no other', async () => {
-  const page = open(openRunningCluster())
+  const page = open(openAnsweringCluster())
   const response = await answerTo(page.http, { ask: 'GET openapi.json' })
   const { paths } = (await response.json()) as {
     readonly paths: Readonly<

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { defaultSettings } from '../../runtime/cluster/reload/settings'
 import { openRealCluster } from '../../runtime/cluster/testing/real-cluster'
 import { openDebugger } from '../debug/open-debugger'
+import { pagePorts } from '../page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import type { RaftState, ServerState } from './snapshot'
 import { createRaftApi, type RaftApi } from './window-raft'
@@ -11,7 +12,7 @@ import { createRaftApi, type RaftApi } from './window-raft'
 async function openRaft(servers = 3): Promise<RaftApi> {
   const settings = { ...defaultSettings, servers }
   const cluster = openDebugger(openRealCluster({ settings, storage: 'indexedDb' }))
-  const raft = createRaftApi(cluster, createClusterStore(cluster))
+  const raft = createRaftApi(cluster, createClusterStore(cluster), pagePorts)
   onTestFinished(async () => {
     try {
       const audit = await raft.verify()

@@ -13,52 +13,52 @@ type Field<Type extends Asked['type'], Name extends string> =
     : never
 
 /** The commands of the key-value store. They go to `server`, or to the leader if it is omitted. */
-export interface Commands<Answer> {
+export interface Commands<Answer, Server = string> {
   /** Sets the key's value. The answer is the value before. */
-  put(key: string, value: string, server?: string): Promise<Answer>
+  put(key: string, value: string, server?: Server): Promise<Answer>
   /** Reads a value, or null. `mode` is `readIndex`, `log`, `lease` or `local`; without it, the cluster's option `reads` decides. */
-  get(key: string, server?: string, mode?: Field<'get', 'mode'>): Promise<Answer>
+  get(key: string, server?: Server, mode?: Field<'get', 'mode'>): Promise<Answer>
   /** Adds to the end of the value; an absent key counts as empty. */
-  append(key: string, value: string, server?: string): Promise<Answer>
+  append(key: string, value: string, server?: Server): Promise<Answer>
   /** Removes the key. The answer is the value before. */
-  delete(key: string, server?: string): Promise<Answer>
+  delete(key: string, server?: Server): Promise<Answer>
   /** Compare-and-set: writes `value` if the key holds `expected`; null stands for absent. */
-  cas(key: string, expected: string | null, value: string, server?: string): Promise<Answer>
+  cas(key: string, expected: string | null, value: string, server?: Server): Promise<Answer>
   /** Adds to a whole number, by default 1. An absent key counts as 0. */
-  increment(key: string, by?: number, server?: string): Promise<Answer>
+  increment(key: string, by?: number, server?: Server): Promise<Answer>
   /** Whether the key has a value: `true` or `false`, as text. */
-  exists(key: string, server?: string): Promise<Answer>
+  exists(key: string, server?: Server): Promise<Answer>
 }
 
 /**
  * All other requests. Each function resolves when the request is carried out and `state()` shows the result. It
  * rejects with a `RequestError` if the request is not possible.
  */
-export interface Actions<Answer = { readonly type: 'accepted' }> {
+export interface Actions<Answer = { readonly type: 'accepted' }, Server = string> {
   /**
    * Opens a session for a client. The servers keep the `limit` sessions that were used last, by default 512.
    */
-  register(client: string, server: string, limit?: number): Promise<Answer>
+  register(client: string, server: Server, limit?: number): Promise<Answer>
   /**
    * Ends the server's thread. `fault` damages its disk: `{ type }` with `erase`, `loseVote`, `tearLast`,
    * `loseEntries` (and `count`), `flipBit` (and `record`, `bit`) or `several` (and `faults`).
    */
-  crash(server: string, fault?: Field<'crash', 'fault'>): Promise<Answer>
+  crash(server: Server, fault?: Field<'crash', 'fault'>): Promise<Answer>
   /** Starts a crashed server from its disk. */
-  restart(server: string): Promise<Answer>
+  restart(server: Server): Promise<Answer>
   /** Suspends the server until `thaw`. Messages to it wait. */
-  freeze(server: string): Promise<Answer>
+  freeze(server: Server): Promise<Answer>
   /** Resumes a frozen server. */
-  thaw(server: string): Promise<Answer>
+  thaw(server: Server): Promise<Answer>
   /** Cuts the link in one direction: messages from `from` no longer reach `to`. */
-  cut(from: string, to: string): Promise<Answer>
+  cut(from: Server, to: Server): Promise<Answer>
   /** Repairs one direction, or all links if no server is named. */
-  heal(from?: string, to?: string): Promise<Answer>
+  heal(from?: Server, to?: Server): Promise<Answer>
   /**
    * Replaces all cuts, so that only servers of the same group can communicate. A single group is cut off from
    * all other servers. With several groups, servers that are in none keep their links.
    */
-  partition(...groups: readonly (readonly string[])[]): Promise<Answer>
+  partition(...groups: readonly (readonly Server[])[]): Promise<Answer>
   /**
    * Sets the delay in milliseconds of world time, and the percentages of messages that are lost or duplicated.
    * `which` is `{ type: 'servers' }`, `{ type: 'clients' }` or `{ type: 'one', from, to }`, and `rule` is
@@ -73,40 +73,40 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   /** World time per real time: 0.01 to 1, where 1 is real time. */
   setSpeed(speed: number): Promise<Answer>
   /** Fires a server's timer now: `election` (the default), `heartbeat`, `quorumCheck` or `transfer`. */
-  timeout(server: string, timer?: Field<'timeout', 'timer'>): Promise<Answer>
+  timeout(server: Server, timer?: Field<'timeout', 'timer'>): Promise<Answer>
   /** Transfers leadership to the server `to`. `server` is the one to ask, by default the leader. */
-  transfer(to: string, server?: string): Promise<Answer>
+  transfer(to: Server, server?: Server): Promise<Answer>
   /** Adds a server, which starts as a learner. By default it becomes a `voter` once it has caught up. */
   addServer(as?: Field<'addServer', 'as'>): Promise<Answer>
   /** Makes a learner a voter once it has caught up. */
-  promote(server: string): Promise<Answer>
+  promote(server: Server): Promise<Answer>
   /** Makes a voter a learner. Also adds a server that is no member as a learner. */
-  demote(server: string): Promise<Answer>
+  demote(server: Server): Promise<Answer>
   /** Removes a server from the configuration. Its thread keeps running. */
-  removeServer(server: string): Promise<Answer>
+  removeServer(server: Server): Promise<Answer>
   /**
    * Makes these servers the voters, by joint consensus or, with `single`, as a change of one server. `server`
    * is the one to ask, by default the leader.
    */
   changeVoters(
-    voters: readonly string[],
+    voters: readonly Server[],
     how?: Field<'changeVoters', 'how'>,
-    server?: string,
+    server?: Server,
   ): Promise<Answer>
   /** Unsafe: replaces the configuration that these servers started with. */
-  setConfiguration(servers: readonly string[], voters: readonly string[]): Promise<Answer>
+  setConfiguration(servers: readonly Server[], voters: readonly Server[]): Promise<Answer>
   /** Compacts the server's log now. */
-  snapshot(server: string): Promise<Answer>
+  snapshot(server: Server): Promise<Answer>
   /** Sets how long a write takes, in milliseconds of world time, and whether the disk is full. */
-  disk(server: string, delayMs: number, isFull?: boolean): Promise<Answer>
+  disk(server: Server, delayMs: number, isFull?: boolean): Promise<Answer>
   /** Sets the rate of a server's clock: 0.1 to 10, where 1 is correct. */
-  skewClock(server: string, rate: number): Promise<Answer>
+  skewClock(server: Server, rate: number): Promise<Answer>
   /** Changes the given options. Intervals are in microseconds, as in `state().options`. */
   setOptions(options: Field<'setOptions', 'options'>): Promise<Answer>
   /** Turns one of Raft's safety rules on or off. `state().rules` has their names. */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
   /** Drops the next message to a server, except heartbeats, no-ops, new sessions, replies to AppendEntries and entries that it already has. `false` cancels that, and so does a drop by hand. */
-  dropNext(server: string, isOn?: boolean): Promise<Answer>
+  dropNext(server: Server, isOn?: boolean): Promise<Answer>
   /** Drops a message. `state().messages` has the ids. */
   drop(message: string): Promise<Answer>
   /** Delivers a message now, even if it isn't due. Only while time is paused. */
@@ -128,7 +128,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
    */
   setDisk(disk: Field<'setDisk', 'disk'>): Promise<Answer>
   /** Completes the server's waiting disk write, after `setDisk('hand')`. Only while time is paused. */
-  complete(server: string): Promise<Answer>
+  complete(server: Server): Promise<Answer>
   /** Deletes the cluster and creates one with 1 to 9 servers. It has the options and rules that you have set, and none from a scenario or an opened run. */
   newCluster(servers: number): Promise<Answer>
 }

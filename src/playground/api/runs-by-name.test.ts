@@ -4,6 +4,7 @@ import { checkLinearizability } from '../../judge/linearizability/linearizabilit
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../debug/open-debugger'
 import { scenarioLink } from '../sharing/scenario-link'
+import { pagePorts } from '../page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import { emptyMap } from '../../core/lib/persistent-map'
 import { plainHeader } from '../../core/world/testing/header'
@@ -14,7 +15,7 @@ let raft: RaftApi
 
 function newRaft(run: string): RaftApi {
   const cluster = openDebugger(openSimulatedCluster({ ...plainHeader, run }))
-  return createRaftApi(cluster, createClusterStore(cluster))
+  return createRaftApi(cluster, createClusterStore(cluster), pagePorts)
 }
 
 const elected = 'cluster S1 S2 S3\ntimeout S1\nsettle\nexpect S1.role=leader\n'

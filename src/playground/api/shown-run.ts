@@ -1,6 +1,7 @@
 // A tab has the sandbox, and at most one page with a run of its own: a demo, a lesson or a link. `window.raft` is one
 // object for the life of the tab, and each of its calls goes to the run that is on the screen.
 import { weakMemoize } from '../../core/lib/memoize'
+import { pagePorts } from '../page-ports'
 import { follow, shownRunStore, type Run, type Runs } from '../store/shown-run-store'
 import { createUntil, isAnyServerUp } from './until'
 import { createRaftApi, type RaftApi } from './window-raft'
@@ -15,7 +16,7 @@ export interface ShownRun {
 export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun {
   const store = shownRunStore(runs)
   const apiOf = weakMemoize(({ cluster, clusterStore }: Run) =>
-    createRaftApi(cluster, clusterStore),
+    createRaftApi(cluster, clusterStore, pagePorts),
   )
   const shown = () => apiOf(store.getState())
   const call: ShownRun['call'] = (act) =>
@@ -31,14 +32,18 @@ export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun
     return Object.fromEntries(names.map((name) => [name, forward(name)])) as Part
   }
 
-  const until = createUntil(store.getState, (look) => {
-    const stopFollowing = follow(store, ({ clusterStore }) => clusterStore.subscribe(look))
-    const unsubscribe = store.subscribe(look)
-    return () => {
-      stopFollowing()
-      unsubscribe()
-    }
-  })
+  const until = createUntil(
+    store.getState,
+    (look) => {
+      const stopFollowing = follow(store, ({ clusterStore }) => clusterStore.subscribe(look))
+      const unsubscribe = store.subscribe(look)
+      return () => {
+        stopFollowing()
+        unsubscribe()
+      }
+    },
+    pagePorts,
+  )
   const unchecked: RaftApi = {
     ...forwarded((api) => api),
     version: shown().version,

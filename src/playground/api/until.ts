@@ -1,6 +1,7 @@
 import { RequestError } from '../../core/lib/request-error'
 import { whyNoCommit } from '../../core/explain/why-no-commit'
 import { unknownName } from '../../core/lib/near-word'
+import type { PagePorts } from '../page-ports'
 import type { Run } from '../store/shown-run-store'
 import { snapshotOf, type RaftState } from './snapshot'
 
@@ -19,7 +20,11 @@ export type Until = (
 ) => Promise<RaftState>
 
 /** `subscribe` calls its listener whenever the state of the shown run may have changed. */
-export function createUntil(shown: () => Run, subscribe: (look: () => void) => () => void): Until {
+export function createUntil(
+  shown: () => Run,
+  subscribe: (look: () => void) => () => void,
+  { after }: PagePorts,
+): Until {
   return async (predicate, options = {}) => {
     const unknown = Object.keys(options).find((name) => name !== 'timeoutMs')
     if (unknown !== undefined) throw new RequestError(unknownName('option', unknown, ['timeoutMs']))
@@ -30,7 +35,7 @@ export function createUntil(shown: () => Run, subscribe: (look: () => void) => (
     const { timeoutMs = 60_000 } = options
     return new Promise((resolve, reject) => {
       const end = (finish: () => void) => {
-        clearTimeout(timer)
+        cancel()
         unsubscribe()
         finish()
       }
@@ -50,7 +55,7 @@ export function createUntil(shown: () => Run, subscribe: (look: () => void) => (
         const missed = `The condition was not met within ${timeoutMs} ms.`
         end(() => reject(new Error(missed + whyNot(shown()))))
       }
-      const timer = setTimeout(late, timeoutMs)
+      const cancel = after(timeoutMs, late)
       const unsubscribe = subscribe(look)
       look()
     })

@@ -3,6 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { openRealCluster } from '../../runtime/cluster/testing/real-cluster'
 import type { Debugger } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
+import { pagePorts } from '../page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import type { RaftState } from './snapshot'
 import { createRaftApi, type RaftApi } from './window-raft'
@@ -18,7 +19,7 @@ const server = (id: string) => raft.state().servers.find((one) => one.id === id)
 
 beforeAll(async () => {
   cluster = openDebugger(openRealCluster())
-  raft = createRaftApi(cluster, createClusterStore(cluster))
+  raft = createRaftApi(cluster, createClusterStore(cluster), pagePorts)
   await raft.until((state) => leaderIn(state) !== undefined)
 })
 afterAll(() => cluster.close())

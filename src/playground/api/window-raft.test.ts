@@ -5,6 +5,7 @@ import type { Cluster } from '../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../debug/open-debugger'
 import { serverId } from '../../core/raft/index'
+import { pagePorts } from '../page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import { createStillCluster } from '../store/still-cluster'
 import { sampleWorld } from '../../core/world/testing/sample-world'
@@ -13,7 +14,7 @@ import { createRaftApi, type RaftApi } from './window-raft'
 
 function openRaft(cluster: Cluster): RaftApi {
   const debug = openDebugger(cluster)
-  return createRaftApi(debug, createClusterStore(debug))
+  return createRaftApi(debug, createClusterStore(debug), pagePorts)
 }
 
 /** A page whose clients always get this result. */

@@ -16,11 +16,11 @@ export async function runBoard(cluster: Debugger, board: Board, source?: World):
   await cluster.beginBranch(worldOf(board, source), boardLabel(cluster.freeName('edited logs')))
 }
 
-/** The same for a board's address. */
-export async function runBoardLink(cluster: Debugger, link: string): Promise<void> {
+/** The board in an address. Throws if it is refused. */
+export function boardOfLink(link: string): Board {
   const read = acceptedBoard(boardTextIn(link) ?? '')
   if (read.type === 'bad') throw new RequestError(read.sentence)
-  await runBoard(cluster, read.board)
+  return read.board
 }
 
 export function boardLabel(name: string): BranchLabel {

@@ -8,6 +8,7 @@ import { simulateChaos as simulate, usualChaos as usual } from '../testing/simul
 import { runChaos } from './run-chaos'
 import { chaosLink, chaosSettings, parseChaosLink } from './settings'
 import { verdictOf, type Evidence } from './verdict'
+import { pagePorts } from '../page-ports'
 
 const empty = newWorld(plainHeader)
 /** `CHAOS_SEEDS=10` runs ten. */
@@ -90,7 +91,7 @@ describe('a chaos run', () => {
   it('refuses a second run, and leaves the own cluster alone when the user returns to it', async () => {
     const { result, world, speeds } = await simulate({}, async ({ phase }, debug, store) => {
       if (phase !== 'fault') return
-      await expect(runChaos(debug, usual, store)).rejects.toThrow('already running')
+      await expect(runChaos(debug, usual, store, pagePorts)).rejects.toThrow('already running')
       await debug.backToOwn()
     })
     expect(result).toMatchObject({

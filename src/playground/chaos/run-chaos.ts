@@ -7,11 +7,9 @@ import { defaultLinks } from '../../core/server/links'
 import { newWorld } from '../../core/world/new-world'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
-import type { HistoryOperation } from '../../judge/linearizability/history'
-import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
-import { afterMs } from '../../runtime/cluster/task-queue'
 import { runningServers } from '../../runtime/sim/target'
 import type { Debugger } from '../debug/debugger'
+import type { PagePorts } from '../page-ports'
 import { historyOfRun } from '../sharing/run-history'
 import { drawFault, repairsOf } from './faults'
 import { chaosClients, createLoad, type Load } from './load'
@@ -19,20 +17,7 @@ import type { ChaosProgress, ChaosResult, ChaosSample, ChaosStore, ChaosVerdict 
 import { chaosLink, type ChaosSettings } from './settings'
 import { unknown, verdictOf } from './verdict'
 
-interface ChaosPorts {
-  /** Lets a little time pass. */
-  readonly tick: () => Promise<unknown>
-  readonly check: (operations: readonly HistoryOperation[]) => Promise<AnswerCheck>
-  /** The address of the page, for the link. */
-  readonly page: () => string
-}
-
-const livePorts: ChaosPorts = {
-  tick: () => afterMs(15),
-  check: async (operations) =>
-    (await import('../../runtime/cluster/live/checker-thread')).checkInWorker(operations),
-  page: () => `${location.origin}${location.pathname}`,
-}
+type ChaosPorts = Omit<PagePorts, 'after'>
 
 class Run {
   readonly cluster: Debugger
@@ -89,7 +74,7 @@ export async function runChaos(
   cluster: Debugger,
   settings: ChaosSettings,
   store: ChaosStore,
-  ports = livePorts,
+  ports: ChaosPorts,
 ): Promise<ChaosResult> {
   const { report } = store.getState()
   if (report !== null && 'phase' in report) throw new RequestError('Chaos is already running.')

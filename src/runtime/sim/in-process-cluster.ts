@@ -15,9 +15,11 @@ import type { CrashPoint } from './crash-point'
 import { startProcess, type ServerProcess } from './server-process'
 import { faultDisk, newSimulatedDisk, type SimulatedDisk } from './simulated-disk'
 
-/** What differs between the fuzzer's cluster, whose time runs, and the one that moves by hand. */
+/** What differs between the fuzzer's cluster and the simulated ones. */
 export interface Scheduler {
-  readonly isRunning: boolean
+  isRunning(): boolean
+  /** Whether messages arrive without a check of their shape, for which long runs have no time. */
+  readonly isTrusted: boolean
   /** Calls `complete` when a write to this disk is to end. */
   onWrite(disk: SimulatedDisk, complete: () => void): void
   /** Called with each record, once it is folded and checked. */
@@ -45,9 +47,7 @@ export interface InProcessCluster {
 
 export function newInProcessCluster(fold: CheckedFold, scheduler: Scheduler): InProcessCluster {
   const tasks: (() => void)[] = []
-  // The fuzzer has no time to check the shape of each message.
-  const createHub = () =>
-    createSimulatedHub((task) => tasks.push(task), { isTrusted: scheduler.isRunning })
+  const createHub = () => createSimulatedHub((task) => tasks.push(task), scheduler)
   return {
     scheduler,
     fold,
@@ -89,7 +89,7 @@ export function startServer(
   assert(voters !== undefined && !processes.has(id), `${id} can be started`)
   const disk = disks.get(id) ?? newSimulatedDisk()
   disks.set(id, disk)
-  const pace = { isRunning: scheduler.isRunning, isHolding: writes === 'hand' }
+  const pace = { isRunning: scheduler.isRunning(), isHolding: writes === 'hand' }
   const process = startProcess(
     { ...start, ...pace, voters, options, rules, links, runSeed: header.seed },
     {
@@ -129,7 +129,6 @@ export function startClient(
 ): ClientHost {
   const { fold, scheduler, time, tasks, hubs } = cluster
   const { servers, clients, links, header } = fold.world()
-  const { isRunning } = scheduler
   const host: ClientHost = startClientHost(
     {
       id,
@@ -138,7 +137,7 @@ export function startClient(
       links,
       runSeed: header.seed,
       seed,
-      isRunning,
+      isRunning: scheduler.isRunning(),
       image: clients[id] ?? null,
     },
     {
@@ -149,7 +148,7 @@ export function startClient(
       }),
       clock: time.clock(),
       report: (reports, _, clientStep) => emit(cluster, reports, clientStep && { clientStep }),
-      schedule: (task) => (isRunning ? tasks.push(task) : task()),
+      schedule: (task) => (scheduler.isRunning() ? tasks.push(task) : task()),
     },
   )
   cluster.clients.set(id, host)

@@ -158,7 +158,8 @@ function newState(options: SimulationOptions): State {
   const diskDice = createDice(options.seed, 'disk')
   const [diskMin, diskMax] = [fromMs(options.diskMinMs), fromMs(options.diskMaxMs)]
   const cluster = newInProcessCluster(fold, {
-    isRunning: true,
+    isRunning: () => true,
+    isTrusted: true,
     onWrite({ delay }, complete) {
       const { time } = state
       time.schedule(micros(time.now() + delay + diskDice.integer(diskMin, diskMax)), complete)

@@ -1,3 +1,4 @@
+import { pagePorts } from '../../playground/page-ports'
 import { chaosStoreOf, isChaosRunning, showFailure } from '../../playground/store/chaos-store'
 import { addNotice } from '../../playground/store/cluster-store'
 import { loadOf } from '../../playground/store/load-store'
@@ -59,7 +60,7 @@ async function runOrStopChaos({ cluster, clusterStore, viewStore }: Stores): Pro
   const { world } = clusterStore.getState()
   if (world === null) return
   showPanel(viewStore, 'chaos')
-  await showFailure(cluster, await runChaos(cluster, chaosSettings(world), store))
+  await showFailure(cluster, await runChaos(cluster, chaosSettings(world), store, pagePorts))
 }
 
 /** Starts a steady load, or stops it if it has this rate already. */

@@ -4,7 +4,7 @@ import {
 } from '../../adapters/network-broadcastchannel'
 import { createReporter } from '../../adapters/reporter-port'
 import { pageClientOptions, type ClientResult, type Submission } from '../../../core/client/client'
-import { startClientHost, type ClientHost } from '../../../core/client/host'
+import { startClientHost, type ClientHost, type ClientHostOptions } from '../../../core/client/host'
 import { carryOutAtClient, type ClientOrder } from '../../../core/client/host-order'
 import type { ClientReport } from '../../../core/client/report'
 import { seedOf } from '../../../core/lib/seed-of'
@@ -17,14 +17,15 @@ import { RequestError } from '../../../core/lib/request-error'
 import { inboxOf } from '../host-start'
 import type { PostCounts } from '../recorder/recorder-loop'
 import { clientsChannel } from './shared-names'
+import { earlyRegistration } from '../early-registration'
 
 /**
  * The clients of one run, on the page. Those of an image continue from their state; without any, a
  * new one starts.
  */
 export interface LiveClients {
-  readonly hosts: readonly ClientHost[]
-  /** Submits an operation through a client, by default the page's own, which is the first. */
+  hosts(): readonly ClientHost[]
+  /** Submits an operation through a client, by default the page's own, which is the first. A further one starts now. */
   submit(submission: Submission, client?: string): Promise<ClientResult>
   order(client: ClientId, order: ClientOrder): void
   /** Makes clients without a session ask for one, if time runs and there is a leader. */
@@ -39,7 +40,8 @@ interface LiveClientsPorts {
   /** The prefix of the run's channel names. */
   readonly network: string
   readonly clock: Clock
-  readonly isRunning: boolean
+  /** What a client that starts now must know. */
+  readonly current: () => Pick<ClientHostOptions, 'servers' | 'links' | 'isRunning'>
   /** Opens a port to the recorder for one source. */
   readonly listen: (source: string) => MessagePort
 }
@@ -47,44 +49,40 @@ interface LiveClientsPorts {
 export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   const { first, clock } = ports
   const view = shareClock(clock)
+  const hosts = new Map<ClientId, ClientHost>()
+  const flushes = new Map<ClientId, () => number>()
+
+  function start(id: ClientId): ClientHost {
+    const { host, flush } = startClient(id, view(), ports)
+    hosts.set(id, host)
+    flushes.set(id, flush)
+    return host
+  }
+
   const known = Object.values(first.clients).map(({ id }) => id)
-  const ids = known.length > 0 ? known : [clientId(`C1.${first.header.run}`)]
-  const clients = ids.map((id) => startClient(id, view(), ports))
-  const hosts = clients.map(({ host }) => host)
-  /** World time of the last session requests. The world shows them a little later. */
-  let registeredAt = -Infinity
+  const [own = clientId(`C1.${first.header.run}`), ...others] = known
+  for (const id of [own, ...others]) start(id)
 
   return {
-    hosts,
-    submit: (submission, client) =>
+    hosts: () => [...hosts.values()],
+    submit: (submission, client = own) =>
       new Promise((resolve) => {
-        const host = hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]
-        host?.submit(submission, resolve)
+        const host = hosts.get(clientId(client)) ?? start(clientId(client))
+        host.submit(submission, resolve)
       }),
     order(id, given) {
-      const found = clients.find((client) => client.id === id)
-      if (found === undefined) throw new RequestError(`There is no client ${id}.`)
-      carryOutAtClient(found.host, given)
+      const host = hosts.get(id)
+      if (host === undefined) throw new RequestError(`There is no client ${id}.`)
+      carryOutAtClient(host, given)
     },
-    register({ clients: states, servers: slots, perMille, at }) {
-      const isDue = perMille > 0 && at >= registeredAt + pageClientOptions.attemptTimeout
-      const isLed = Object.values(slots).some(({ server }) => server?.raft.role.type === 'leader')
-      if (!isDue || !isLed) return
-      for (const { id, host } of clients) {
-        const state = states[id]
-        if (state?.options.registersEarly !== true || state.session !== null) continue
-        registeredAt = at
-        host.wake()
-      }
-    },
-    flush: () => clients.map(({ id, flush }) => [id, flush()]),
+    register: earlyRegistration(hosts),
+    flush: () => Array.from(flushes, ([id, flush]) => [id, flush()]),
   }
 }
 
 function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts) {
-  const { first, isRunning } = ports
+  const { first } = ports
   const { seed: runSeed } = first.header
-  const servers = Object.values(first.servers).map((slot) => slot.id)
   const report = createReporter<ClientReport>(ports.listen(id))
   const network = createClientNetwork(ports.network, {
     self: id,
@@ -93,13 +91,11 @@ function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts) {
   })
   const host: ClientHost = startClientHost(
     {
+      ...ports.current(),
       id,
-      servers,
       options: pageClientOptions,
-      links: first.links,
       runSeed,
       seed: seedOf(runSeed, id),
-      isRunning,
       image: first.clients[id] ?? null,
     },
     { network, clock, report, schedule: (drain) => queueMicrotask(drain) },
@@ -107,7 +103,7 @@ function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts) {
   host.receive(inboxOf(first, id))
   /** Sends the recorder everything that is still buffered. Returns the number of posts so far. */
   const flush = () => report([], true)
-  return { id, host, flush }
+  return { host, flush }
 }
 
 /** A client's network: one channel for each possible server. It posts once to each server that there are messages for. */

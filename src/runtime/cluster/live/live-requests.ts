@@ -245,7 +245,7 @@ async function drop(id: MessageId, ports: Ports): Promise<void> {
   const live = isServer ? run.live(serverId(flying.to)) : null
   const isGone = isServer
     ? await live?.ask((worker) => worker.discard(id))
-    : run.clients.hosts.some((host) => host.discard(id))
+    : run.clients.hosts().some((host) => host.discard(id))
   if (isGone === true) return
   // The report of a send may overtake the message, which is then still on the channel.
   const isEarly =

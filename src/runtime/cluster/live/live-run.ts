@@ -71,7 +71,12 @@ export class LiveRun {
     this.recorder = connectRecorder(started)
     this.recorder.record({ type: 'speed', perMille, at: clock.now() })
     const { listen } = this.recorder
-    this.clients = startLiveClients({ first, network, clock, isRunning: perMille > 0, listen })
+    const current = () => ({
+      servers: [...this.#slots.keys()],
+      links: this.links,
+      isRunning: !this.isPaused(),
+    })
+    this.clients = startLiveClients({ first, network, clock, current, listen })
     this.#clockCheck = setInterval(() => void this.#checkClocks(), 1000)
   }
 
@@ -144,7 +149,7 @@ export class LiveRun {
       .then(async (lastN) => {
         for (const other of this.#running())
           other.order((worker) => worker.dropMessagesAfter(id, incarnation, lastN))
-        for (const host of clients.hosts) host.dropMessagesAfter(id, incarnation, lastN)
+        for (const host of clients.hosts()) host.dropMessagesAfter(id, incarnation, lastN)
         if (fault !== null) await this.#damage(id, fault)
       })
     return recorder.orEnd(slot.buried)
@@ -161,7 +166,7 @@ export class LiveRun {
   addServer(id: ServerId): void {
     this.#addSlot(id, { voters: [], incarnation: 0, ratePerMille: 1000 })
     this.recorder.record({ type: 'newServer', server: id, at: this.now() })
-    for (const host of this.clients.hosts) host.setServers([...this.#slots.keys()])
+    for (const host of this.clients.hosts()) host.setServers([...this.#slots.keys()])
   }
 
   /**
@@ -195,7 +200,7 @@ export class LiveRun {
     this.#mapping = mapping
     this.#clock.setMapping(mapping)
     for (const live of this.#running()) live.setClock(mapping)
-    for (const host of this.clients.hosts) host.setRunning(perMille > 0)
+    for (const host of this.clients.hosts()) host.setRunning(perMille > 0)
   }
 
   setSpeed(perMille: number): void {
@@ -217,7 +222,7 @@ export class LiveRun {
    */
   keepLinks(links: LinkRules): void {
     this.links = links
-    for (const host of this.clients.hosts) host.setLinks(links)
+    for (const host of this.clients.hosts()) host.setLinks(links)
   }
 
   keepOptions(options: RaftOptions, rules: Rules): void {
@@ -262,7 +267,7 @@ export class LiveRun {
    * `isLeaving`, the threads are kept for the next run.
    */
   close(why: string, isLeaving: boolean): void {
-    for (const host of this.clients.hosts) host.close()
+    for (const host of this.clients.hosts()) host.close()
     this.recorder.close(why, isLeaving)
     for (const live of this.#running()) {
       if (isLeaving) live.leave()

@@ -2,11 +2,11 @@ import type { RunHeader } from '../../../core/world/record'
 import { isSubmitted, type Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import type { Cluster, RequestResult } from '../cluster'
-import { dispatch, submissionOf, validRequest } from '../dispatch'
+import { submissionOf, validRequest } from '../dispatch'
 import { headerAfter } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { createTaskQueue } from '../task-queue'
-import { startSimulatedRun } from './simulated-run'
+import { startSimulatedRun, type SimulatedRun, type Tell } from './simulated-run'
 
 /**
  * A cluster whose time is always paused. It runs the same hosts as the workers do, but in one thread
@@ -14,31 +14,46 @@ import { startSimulatedRun } from './simulated-run'
  * returns.
  */
 export function openSimulatedCluster(header: RunHeader): Cluster {
+  return simulate(header, startSimulatedRun).cluster
+}
+
+/** A cluster of simulated runs, and what its owner can do besides. */
+export interface Simulated<Run> {
+  readonly cluster: Cluster
+  current(): Run
+  /** Replaces the own cluster with an empty one. */
+  startOver(header: RunHeader): void
+}
+
+export function simulate<Run extends SimulatedRun>(
+  header: RunHeader,
+  start: (header: RunHeader, tell: Tell) => Run,
+): Simulated<Run> {
   const { add, tell } = createSubscribers()
-  let current = startSimulatedRun(header, tell)
+  let current = start(header, tell)
   const tapes = new Map([[header.run, current.tape]])
   /** The own cluster, while another run replaces it. */
-  let left: World | null = null
+  let left: { readonly world: World; readonly wasRunning: boolean } | null = null
   const queue = createTaskQueue()
 
   async function request(asked: Request): Promise<RequestResult> {
     const wanted = validRequest(asked, current.world())
     if (isSubmitted(wanted)) return current.submit(submissionOf(wanted), wanted.client)
-    await queue.run(() => dispatch(wanted, current))
+    await queue.run(() => current.dispatch(wanted))
     return { type: 'accepted' }
   }
 
-  function begin(image: World): void {
+  function begin(next: RunHeader): void {
     current.close()
     const run = `${header.run}/${tapes.size}`
-    current = startSimulatedRun(headerAfter(image, { ...header, run }), tell)
+    current = start({ ...next, run }, tell)
     tapes.set(run, current.tape)
     tell({ type: 'world', world: current.world(), isNewRun: true })
     current.open()
   }
 
   current.open()
-  return {
+  const cluster: Cluster = {
     request,
     subscribe(listener) {
       const unsubscribe = add(listener)
@@ -46,13 +61,17 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
       return unsubscribe
     },
     async load(image, isOwn = false) {
-      left = isOwn ? null : (left ?? current.world())
-      begin(image)
+      const wasRunning = current.world().perMille > 0
+      if (wasRunning) await request({ type: 'pause' })
+      left = isOwn ? null : (left ?? { world: current.world(), wasRunning })
+      begin(headerAfter(image, header))
     },
     async backToOwn() {
       if (left === null) return
-      begin(left)
+      const { world, wasRunning } = left
+      begin(headerAfter(world, header))
       left = null
+      if (wasRunning) await request({ type: 'play' })
     },
     async makeOwn() {
       left = null
@@ -64,5 +83,13 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
     caughtUp: async () => {},
     verify: async () => current.verify(),
     close: async () => current.close(),
+  }
+  return {
+    cluster,
+    current: () => current,
+    startOver(empty) {
+      left = null
+      begin(empty)
+    },
   }
 }

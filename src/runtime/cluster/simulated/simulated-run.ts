@@ -3,6 +3,7 @@ import { diskFull } from '../../adapters/disk/storage-faulty'
 import { newMemoryDisk, recordsOf } from '../../adapters/disk/storage-memory'
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
 import { pageClientOptions, type ClientResult, type Submission } from '../../../core/client/client'
+import type { ClientHost } from '../../../core/client/host'
 import { carryOutAtClient } from '../../../core/client/host-order'
 import { assert } from '../../../core/lib/assert'
 import { seedOf } from '../../../core/lib/seed-of'
@@ -15,7 +16,7 @@ import {
 } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { carryOut, type HostOrder } from '../../../core/server/host-order'
-import { clientId } from '../../../core/server/messages'
+import { clientId, type ClientId } from '../../../core/server/messages'
 import {
   emit,
   newInProcessCluster,
@@ -23,24 +24,29 @@ import {
   startClient,
   startServer,
   type InProcessCluster,
+  type Scheduler,
 } from '../../sim/in-process-cluster'
 import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { whyNotRefolded } from '../../../core/world/refold'
+import type { Request } from '../../../core/world/request'
 import type { ServerSlot } from '../../../core/world/world'
 import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
-import { orderInTurn, type DispatchPorts } from '../dispatch'
+import { dispatch, orderInTurn, type DispatchPorts } from '../dispatch'
 import { inboxOf, isToStart, ordinaryStart, startFrom, type HostStart } from '../host-start'
 import { startFromInitialSnapshot } from '../initial-snapshot'
 import { createTape, type Tape } from '../recorder/tape'
 
-/** One run of hosts in one thread, whose time is paused. The effects of each call are folded before it ends. */
+/** One run of hosts in one thread. The effects of each call are folded before it ends. */
 export interface SimulatedRun extends DispatchPorts {
+  readonly hosts: InProcessCluster
   /** Starts the clients and servers. */
   open(): void
+  /** Carries out a valid request that is no command. */
+  dispatch(request: Request): Promise<void>
   now(): Micros
-  /** Submits an operation through a client, by default the first. It ends when its answer is delivered. */
+  /** Submits an operation through a client, by default the first. A further one starts now. It ends when its answer is delivered. */
   submit(submission: Submission, client?: string): Promise<ClientResult>
   readDisk(server: ServerId): DiskDump
   readonly tape: Tape
@@ -48,8 +54,17 @@ export interface SimulatedRun extends DispatchPorts {
   close(): void
 }
 
+export type Tell = (event: ClusterEvent) => void
+
+/** What differs if the run's time can run. */
+export interface Pace extends Pick<Scheduler, 'isTrusted' | 'onWrite'> {
+  /** Lets time pass until a server has done what it was told, which it can't during a write. */
+  passUntil(isDone: () => boolean): void
+}
+
 interface State extends InProcessCluster {
-  tell: (event: ClusterEvent) => void
+  tell: Tell
+  readonly pace: Pace
   readonly tape: Tape
   /** The last answer to an admin request. */
   lastOutcome: AdminOutcome | null
@@ -58,24 +73,32 @@ interface State extends InProcessCluster {
 }
 
 /** Starts the servers of the header, or those of its image, on simulated ports. */
-export function startSimulatedRun(header: RunHeader, tell: State['tell']): SimulatedRun {
+export function startSimulatedRun(header: RunHeader, tell: Tell, running?: Pace): SimulatedRun {
   const fold = createCheckedFold(newWorld(header))
   const tape = createTape(fold.world().count, null)
-  const cluster = newInProcessCluster(fold, {
-    isRunning: false,
+  const pace = running ?? {
+    isTrusted: false,
     onWrite: (_, complete) => void run.tasks.push(complete),
+    passUntil: () => {},
+  }
+  const cluster = newInProcessCluster(fold, {
+    ...pace,
+    isRunning: () => fold.world().perMille > 0,
     onStep: (step) => publish(run, step),
     onCrash: ({ server }) => setFull(run, server, false),
   })
-  const run: State = { ...cluster, tell, tape, lastOutcome: null, reported: 0 }
+  const run: State = { ...cluster, tell, pace, tape, lastOutcome: null, reported: 0 }
+  const ports = portsOf(run)
   return {
-    ...portsOf(run),
+    ...ports,
+    hosts: cluster,
     open: () => open(run),
+    dispatch: (request) => dispatch(request, ports),
     now: () => run.time.now(),
     submit: (submission, client) =>
       new Promise((resolve) => {
         const [first] = run.clients.values()
-        const host = client === undefined ? first : run.clients.get(clientId(client))
+        const host = client === undefined ? first : clientOf(run, clientId(client))
         host?.submit(submission, resolve)
         settle(run)
       }),
@@ -132,7 +155,6 @@ function portsOf(run: State): DispatchPorts {
     setRate: async (id, rate) => processes.get(id)?.order((host) => host.setRate(rate)),
     async setDisk(server, delayMs, isFull) {
       emit(run, [{ type: 'disk', server, delayMs, isFull, at: time.now() }])
-      // A disk's delay has no effect while time is paused.
       setFull(run, server, isFull)
     },
     async addServer() {
@@ -148,15 +170,18 @@ function portsOf(run: State): DispatchPorts {
 
 function open(run: State): void {
   const first = run.fold.world()
-  const { run: name, seed } = first.header
   const known = Object.values(first.clients).map(({ id }) => id)
   // In a message's id, a slash ends the sender's name.
-  const own = clientId(`C1.${name.replaceAll('/', '-')}`)
-  for (const id of known.length > 0 ? known : [own])
-    startClient(run, id, pageClientOptions, seedOf(seed, id)).receive(inboxOf(first, id))
+  const own = clientId(`C1.${first.header.run.replaceAll('/', '-')}`)
+  for (const id of known.length > 0 ? known : [own]) clientOf(run, id).receive(inboxOf(first, id))
   for (const slot of Object.values(first.servers))
     if (isToStart(slot)) boot(run, slot, startFrom(slot), true)
   reportViolations(run)
+}
+
+function clientOf(run: State, id: ClientId): ClientHost {
+  const { seed } = run.fold.world().header
+  return run.clients.get(id) ?? startClient(run, id, pageClientOptions, seedOf(seed, id))
 }
 
 function publish(run: State, step: RecordedStep): void {
@@ -232,6 +257,7 @@ function order(run: State, id: ServerId, given: HostOrder): void {
 function ask(run: State, id: ServerId, asked: AdminRequest): AdminOutcome {
   run.lastOutcome = null
   order(run, id, { type: 'ask', ask: asked })
+  run.pace.passUntil(() => run.lastOutcome !== null || !run.processes.has(id))
   if (!run.processes.has(id)) throw new RequestError(`${id} has crashed.`)
   const { lastOutcome }: State = run
   assert(lastOutcome !== null, 'a server answers each admin request')

@@ -13,6 +13,7 @@ import type { Debugger } from '../../../playground/debug/debugger'
 import { openDebugger } from '../../../playground/debug/open-debugger'
 import { readRecentHistory } from '../../../playground/debug/verdicts/recent-history'
 import { emptyMap } from '../../../core/lib/persistent-map'
+import { pagePorts } from '../../../playground/page-ports'
 import { createClusterStore } from '../../../playground/store/cluster-store'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { plainHeader } from '../../../core/world/testing/header'
@@ -23,7 +24,7 @@ import { historySvg, runHistorySvg } from './history-svg'
 
 async function play(lines: string): Promise<Debugger> {
   const debug = openDebugger(openSimulatedCluster(plainHeader))
-  await createRaftApi(debug, createClusterStore(debug)).scenario(
+  await createRaftApi(debug, createClusterStore(debug), pagePorts).scenario(
     `cluster S1 S2 S3\ntimeout S1\nsettle\n${lines}`,
   )
   return debug

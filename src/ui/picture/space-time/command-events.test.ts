@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 
-import { openRunningCluster } from '../../../runtime/cluster/testing/running-cluster'
+import { openAnsweringCluster } from '../../../runtime/cluster/testing/answering-cluster'
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { describeStep } from '../../../core/explain/sentences'
 import { serverId } from '../../../core/raft/index'
 import { eventsOfCommand } from './command-events'
 
 it('a write is explained from its request to its answer', async () => {
-  const cluster = openRunningCluster()
+  const cluster = openAnsweringCluster()
   const steps: RecordedStep[] = []
   cluster.subscribe((event) => {
     if (event.type === 'records') steps.push(...event.steps)

@@ -1,5 +1,6 @@
 import { runChaos } from '../../../playground/chaos/run-chaos'
 import { parseChaosLink } from '../../../playground/chaos/settings'
+import { pagePorts } from '../../../playground/page-ports'
 import { chaosStoreOf, showFailure } from '../../../playground/store/chaos-store'
 import { until } from '../../../playground/store/until'
 import type { Stores } from '../../parts/stores'
@@ -13,7 +14,7 @@ export async function openChaosLink(
   const { world } = (place?.sandbox().clusterStore ?? clusterStore).getState()
   if (world === null) return
   const store = chaosStoreOf(cluster)
-  const run = runChaos(cluster, parseChaosLink(fragment, world), store).then((result) =>
+  const run = runChaos(cluster, parseChaosLink(fragment, world), store, pagePorts).then((result) =>
     showFailure(cluster, result),
   )
   await Promise.race([run, until(store, ({ report }) => report !== null && report.branch !== '')])

@@ -12,6 +12,7 @@ import { useStores, type Stores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './HttpDialog.module.css'
+import { pagePorts } from '../../../playground/page-ports'
 
 interface Asked {
   readonly method: string
@@ -155,7 +156,7 @@ function AnswerView({ answer, onChoose }: AnswerViewProps) {
 async function send(stores: Stores, asked: Asked): Promise<Answer> {
   const { cluster, clusterStore } = stores
   const since = clusterStore.getState().world?.count ?? 0
-  const response = await createHttp(cluster, clusterStore)(requestOf(asked))
+  const response = await createHttp(cluster, clusterStore, pagePorts)(requestOf(asked))
   const { status, headers } = response
   const [, key] = /^kv\/([^?]*)/.exec(asked.path) ?? []
   const isCommand = key !== undefined && status !== 400

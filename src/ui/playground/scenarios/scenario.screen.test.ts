@@ -5,6 +5,7 @@ import { EditorView } from '@codemirror/view'
 import { createElement, Fragment, useState } from 'react'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { lessonOf } from '../../../playground/sharing/lesson/run-lesson'
+import { pagePorts } from '../../../playground/page-ports'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { storyOf } from '../../../playground/story/story'
 import { linkedRun } from '../../../playground/testing/linked-run'
@@ -254,7 +255,10 @@ describe('the scenario in the page', () => {
     ],
     [
       'a script',
-      () => createRaftApi(stores.cluster, stores.clusterStore).open(storedLink('stale-read')),
+      () =>
+        createRaftApi(stores.cluster, stores.clusterStore, pagePorts).open(
+          storedLink('stale-read'),
+        ),
     ],
     ['a rule’s link', () => openRuleRun('voteOnlyForUpToDateLog', stores)],
   ])('is stopped by a run that %s opens', async (_, open) => {

@@ -1,8 +1,7 @@
-import type { Page } from '@playwright/test'
-
 import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 import type { RaftApi } from '../../src/playground/api/window-raft'
 import type { ClientResult } from '../../src/core/client/client'
+import type { Connection, Predicate, Scope } from './connection'
 
 declare global {
   interface Window {
@@ -33,46 +32,59 @@ export class NotCommitted extends Error {
  * page's stack.
  */
 export async function call<Answer>(
-  page: Page,
+  connection: Connection,
   name: string,
   values: readonly unknown[],
 ): Promise<Answer> {
-  const answer = await page.evaluate(
-    async ([path, given]) => {
-      const [last = '', first] = path.split('.').toReversed()
-      const owner: unknown = first === undefined ? window.raft : Reflect.get(window.raft, first)
-      const called = Reflect.get(owner as object, last) as (...all: unknown[]) => unknown
-      try {
-        return { value: await called(...given) }
-      } catch (error) {
-        const { name: kind, message } = error as Error
-        const { outcome = null, leader = null } = error as Partial<NotCommitted>
-        return { kind, message, outcome, leader }
-      }
-    },
-    [name, values] as const,
-  )
+  return answerOf(await connection.evaluate(callInScope, [name, values] as const))
+}
+
+/** The same for a command, whose answer takes the cluster's time. */
+export async function send<Answer>(
+  connection: Connection,
+  name: string,
+  values: readonly unknown[],
+): Promise<Answer> {
+  return answerOf(await connection.waitFor(callInScope, [name, values] as const))
+}
+
+async function callInScope({ raft }: Scope, [path, given]: readonly [string, readonly unknown[]]) {
+  const [last = '', first] = path.split('.').toReversed()
+  const owner: unknown = first === undefined ? raft : Reflect.get(raft, first)
+  const called = Reflect.get(owner as object, last) as (...all: unknown[]) => unknown
+  try {
+    return { value: await called(...given) }
+  } catch (error) {
+    const { name: kind, message } = error as Error
+    const { outcome = null, leader = null } = error as Partial<NotCommitted>
+    return { kind, message, outcome, leader }
+  }
+}
+
+function answerOf<Answer>(answer: Awaited<ReturnType<typeof callInScope>>): Answer {
   if ('value' in answer) return answer.value as Answer
   const { kind, message, outcome, leader } = answer
   throw kind === 'CommandError' ? new NotCommitted(message, outcome, leader) : new Error(message)
 }
 
+/** What helps if real workers have run out of time. */
+export const busyAdvice =
+  'If the machine is only busy, `test.use({ raft: { patient: true } })` waits longer, and with `simulated: true` its speed doesn’t matter.'
+
 /**
- * Resolves with the first state for which the predicate is true. The predicate runs in the page, so it can only use
+ * Resolves with the first state for which the predicate is true. The predicate may run in a page, so it can only use
  * its parameters. Rejects with an error that says how the servers are instead; its `cause` is their state.
  */
 export async function until<A>(
-  page: Page,
+  connection: Connection,
   predicate: (state: RaftState, argument: A) => boolean,
   argument: A,
   timeoutMs: number,
 ): Promise<RaftState> {
-  const wanted = await page.evaluateHandle<{
-    readonly predicate: (state: RaftState, argument: unknown) => boolean
-  }>(`({ predicate: ${predicate.toString()} })`)
-  const { state, problem } = await page.evaluate(
-    async ({ wanted: { predicate: holds }, argument: given, timeoutMs: limit }) => {
-      const { raft } = window
+  if (typeof predicate !== 'function')
+    throw new Error('until needs a function that takes the state and returns true or false.')
+  const { state, problem } = await connection.waitFor(
+    async ({ raft }, { given, limit }, holds) => {
       try {
         const found = await raft.until((now) => holds(now, given), { timeoutMs: limit })
         return { state: found, problem: null }
@@ -80,10 +92,14 @@ export async function until<A>(
         return { state: raft.state(), problem: (error as Error).message }
       }
     },
-    { wanted, argument: argument as unknown, timeoutMs },
+    { given: argument as unknown, limit: timeoutMs },
+    predicate as Predicate,
   )
   if (problem === null) return state
-  throw new Error([problem, ...state.servers.map(inWords)].join('\n'), { cause: state })
+  const isLate = problem.includes(`within ${timeoutMs} ms`) && state.mode === 'live'
+  const advice = isLate && connection.page !== null ? [busyAdvice] : []
+  const lines = [problem, ...state.servers.map(inWords), ...advice]
+  throw new Error(lines.join('\n'), { cause: state })
 }
 
 function inWords({ id, status, role, term, lastIndex, commitIndex }: ServerState): string {
@@ -93,21 +109,20 @@ function inWords({ id, status, role, term, lastIndex, commitIndex }: ServerState
 
 /** The ids of the branches of the run that is shown, oldest first, and those of the own and the live one. */
 export function branchesIn(
-  page: Page,
+  connection: Connection,
 ): Promise<{ readonly own: string; readonly live: string; readonly ids: readonly string[] }> {
-  return page.evaluate(() => {
-    const { own, live, branches } = window.raft.debug.state()
+  return connection.evaluate(({ raft }) => {
+    const { own, live, branches } = raft.debug.state()
     return { own, live, ids: branches.map(({ id }) => id) }
-  })
+  }, null)
 }
 
 /**
  * Lets the servers go on from the end of a branch. If the page doesn't have it, it is from before a reload, and the
  * sandbox's first branch has started from its disks.
  */
-export function continueBranch(page: Page, branch: string): Promise<void> {
-  return page.evaluate(async (wanted) => {
-    const { raft } = window
+export function continueBranch(connection: Connection, branch: string): Promise<void> {
+  return connection.evaluate(async ({ raft }, wanted) => {
     const find = () => raft.debug.state().branches.find(({ id }) => id === wanted)
     if (find() === undefined) await raft.backToOwn()
     const { own, live, branches } = raft.debug.state()

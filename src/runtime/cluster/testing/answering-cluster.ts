@@ -4,7 +4,7 @@ import type { Cluster, ClusterEvent } from '../cluster'
 import { openSimulatedCluster } from '../simulated/simulated-cluster'
 
 /** A simulated cluster that takes steps until a command is answered, as if its time ran. */
-export function openRunningCluster(): Cluster {
+export function openAnsweringCluster(): Cluster {
   const cluster = openSimulatedCluster(plainHeader)
   const running = (event: ClusterEvent): ClusterEvent =>
     'world' in event ? { ...event, world: { ...event.world, perMille: 1000 } } : event
