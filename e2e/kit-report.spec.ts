@@ -49,6 +49,7 @@ async function reportOf({ errors, attachments }: TestInfo) {
     }),
     story: attached('what-happened.txt'),
     picture: () => attached('history.svg'),
+    seed: String(attachments.find(({ name }) => name === 'seed')?.body),
     moment: run.moment,
     down: servers.filter(({ server }) => server === null).map(({ id }) => id),
   }
@@ -155,6 +156,22 @@ test('a failed final check has the line of the test', async ({ cluster, expectRe
   await cluster.play()
   await (await cluster.load({ commands: 3 })).finish()
   await cluster.delete('key-0')
+})
+
+test.describe('in virtual time', () => {
+  test.use({ raft: { simulated: true } })
+
+  test('a failure says how to repeat it', async ({ cluster, expectReport }, { line }) => {
+    expectReport(({ seed }) => {
+      const [, first, second, place] =
+        /^Seed (\d+) .* hash \w{8}\.\nTo repeat it: RAFT_SEED=(\d+) npx playwright test (.*)$/.exec(
+          seed,
+        ) ?? []
+      expect(second).toBe(first)
+      expect(place).toMatch(new RegExp(`kit-report.spec.ts:${line} .*--project=chromium$`))
+    })
+    await expect(cluster).toHold('x', '1', { timeout: 500 })
+  })
 })
 
 test.describe('while time runs', () => {

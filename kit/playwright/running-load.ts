@@ -58,7 +58,8 @@ export function startInScope(
     const sent = { number, kind, isAcknowledged: false }
     asked.push(sent)
     const command = commandOf(sent)
-    const turn = number % clients
+    // A write that fails sends its client to the new leader. So the last client only reads, and stays where it gets answers.
+    const turn = number % (kind === 'get' ? clients : Math.max(1, clients - 1))
     const client = `C${turn + 1}.${run.replaceAll(/[^\w-]/g, '-').slice(-40)}`
     const outcome = await raft.request({ ...command, ...(turn > 0 && { client }) })
     if (outcome.type !== 'done') return

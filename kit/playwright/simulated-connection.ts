@@ -16,7 +16,7 @@ import { Waits } from './waits'
 export function connectToSimulated(seed: number, servers: number, site: string): Connection {
   const beginning = { build: version, seed, servers, options: paperOptions, rules: allRules }
   const running = openRunningCluster(beginning)
-  const cluster = openDebugger(running)
+  const cluster = openDebugger(running, { tellsStory: false })
   const store = createClusterStore(cluster)
   const waits = new Waits(running, () => cluster.state().stop !== null)
   const ports: PagePorts = {

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 
 import { expect, test } from 'raft-playground/playwright'
 
-test.use({ raft: { servers: 3, patient: true, speed: 0.2 } })
+test.use({ raft: { simulated: true } })
 
 test.beforeEach(async ({ backend, page }) => {
   // Your own page would come from your own server.
@@ -16,11 +16,11 @@ test('the bug: a retry after a lost reply counts twice', async ({ page }) => {
   await page.goto('https://counter.test/')
   await page.getByRole('button', { name: 'Add one' }).click()
   // Expect '1' here to see the report of a failed test.
-  await expect(page.getByRole('status')).toHaveText('2', { timeout: 60_000 })
+  await expect(page.getByRole('status')).toHaveText('2')
 })
 
 test('the mended page counts once', async ({ page }) => {
   await page.goto('https://counter.test/?mended')
   await page.getByRole('button', { name: 'Add one' }).click()
-  await expect(page.getByRole('status')).toHaveText('1', { timeout: 60_000 })
+  await expect(page.getByRole('status')).toHaveText('1')
 })

@@ -1,19 +1,18 @@
 import { digest } from '../lib/digest'
 import { apply } from './apply'
-import { newWorld } from './new-world'
-import type { RunHeader, WorldRecord } from './record'
+import type { WorldRecord } from './record'
 import type { World } from './world'
 
 /**
  * Folds a run again from its recording, and runs every step again. A sentence if that doesn't end in the same
- * world, or null.
+ * world, or null. `first` is the world before the records.
  */
 export function whyNotRefolded(
-  header: RunHeader,
+  first: World,
   records: readonly WorldRecord[],
   world: World,
 ): string | null {
-  const folded = refold(header, records)
+  const folded = refold(first, records)
   if (folded === digest(world)) return null
   return typeof folded === 'string' ? folded : 'The recording comes to another world.'
 }
@@ -22,8 +21,8 @@ export function whyNotRefolded(
  * Returns the digest of the last world, or a sentence if the fold differs from the run. The records go through
  * JSON first, to prove that they are complete.
  */
-export function refold(header: RunHeader, records: readonly WorldRecord[]): number | string {
-  let world = newWorld(header)
+export function refold(first: World, records: readonly WorldRecord[]): number | string {
+  let world = first
   for (let from = 0; from < records.length; from += recordsPerText) {
     for (const record of copy(records.slice(from, from + recordsPerText))) {
       const applied = apply(world, record)

@@ -7,6 +7,7 @@ import { defaultLinks } from '../../core/server/links'
 import type { ClientId } from '../../core/server/messages'
 import type { Server } from '../../core/server/server'
 import type { WorldRecord } from '../../core/world/record'
+import { newWorld } from '../../core/world/new-world'
 import { whyNotRefolded } from '../../core/world/refold'
 import { count, type Coverage } from './coverage'
 import {
@@ -247,6 +248,6 @@ function falseLossReportIn({ applied }: FoldedRecord, { actions }: Plan): Found 
 
 function checkRecording(simulation: Simulation, records: readonly WorldRecord[]): Found | null {
   const world = simulation.world()
-  const detail = whyNotRefolded(world.header, records, world)
+  const detail = whyNotRefolded(newWorld(world.header), records, world)
   return detail === null ? null : { what: 'Recording', detail }
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 
+import { newWorld } from '../../core/world/new-world'
 import { refold } from '../../core/world/refold'
 import { newCoverage } from './coverage'
 import { drawPlan } from './draw-plan'
@@ -25,7 +26,7 @@ it('prints a plan and keeps it whole: read back, it is the same run', () => {
   const read: typeof failing = JSON.parse(JSON.stringify(failing))
   const [run, other] = [failing, read].map((plan) => runPlan(plan, newCoverage()))
   expect(other?.digest).toBe(run?.digest)
-  expect(refold(headerOf(read), other?.records ?? [])).toBe(run?.digest)
+  expect(refold(newWorld(headerOf(read)), other?.records ?? [])).toBe(run?.digest)
 })
 
 it('leaves a plan that does not fail as it is', () => {

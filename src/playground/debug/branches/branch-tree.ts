@@ -30,6 +30,8 @@ export class BranchTree {
   readonly #branches = new Map<string, StoredBranch>()
   /** The branches that the browser stores, whether or not they are loaded. */
   stored: readonly Pick<Branch, 'id' | 'name'>[] = []
+  /** Without it, new events don't get into the timelines. */
+  tellsStory = true
 
   branches(): readonly Branch[] {
     return [...this.#branches.values()].map(({ branch }) => branch)
@@ -120,7 +122,7 @@ export class BranchTree {
     target.log.addSteps(steps)
     let { timeline, divergence, isCompared } = target.branch
     for (const step of steps) {
-      timeline = extendTimeline(timeline, step)
+      if (this.tellsStory) timeline = extendTimeline(timeline, step)
       isCompared ||= step.record.type === 'hash'
       const sentence = step.applied.divergence
       if (sentence !== null) divergence ??= { event: step.event, sentence }

@@ -30,7 +30,7 @@ import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { whyNotRefolded } from '../../../core/world/refold'
 import type { Request } from '../../../core/world/request'
-import type { ServerSlot } from '../../../core/world/world'
+import type { ServerSlot, World } from '../../../core/world/world'
 import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { dispatch, orderInTurn, type DispatchPorts } from '../dispatch'
@@ -70,6 +70,8 @@ interface State extends InProcessCluster {
   lastOutcome: AdminOutcome | null
   /** How many broken invariants the subscribers know. */
   reported: number
+  /** The last world that the recording is known to reproduce. */
+  verified: World
 }
 
 /** Starts the servers of the header, or those of its image, on simulated ports. */
@@ -87,7 +89,15 @@ export function startSimulatedRun(header: RunHeader, tell: Tell, running?: Pace)
     onStep: (step) => publish(run, step),
     onCrash: ({ server }) => setFull(run, server, false),
   })
-  const run: State = { ...cluster, tell, pace, tape, lastOutcome: null, reported: 0 }
+  const run: State = {
+    ...cluster,
+    tell,
+    pace,
+    tape,
+    lastOutcome: null,
+    reported: 0,
+    verified: fold.world(),
+  }
   const ports = portsOf(run)
   return {
     ...ports,
@@ -104,14 +114,7 @@ export function startSimulatedRun(header: RunHeader, tell: Tell, running?: Pace)
       }),
     tape,
     readDisk: (id) => dump(id, recordsOf(run.disks.get(id)?.records ?? newMemoryDisk())),
-    verify() {
-      for (const process of run.processes.values()) process.order((host) => host.hash())
-      const records = tape.slice(tape.earliest(), tape.last(), Infinity)
-      return {
-        ...auditOf(run),
-        divergence: fold.divergence() ?? whyNotRefolded(header, records, fold.world()),
-      }
-    },
+    verify: () => verify(run),
     close() {
       // A request that is still under way must not reach the subscribers of the next run.
       run.tell = () => {}
@@ -198,6 +201,15 @@ function reportViolations(run: State): void {
   if (length === run.reported) return
   run.reported = length
   run.tell({ type: 'audit', audit: auditOf(run) })
+}
+
+function verify(run: State): Audit {
+  const { fold, tape, processes, verified } = run
+  for (const process of processes.values()) process.order((host) => host.hash())
+  const records = tape.slice(verified.count + 1, tape.last(), Infinity)
+  const divergence = fold.divergence() ?? whyNotRefolded(verified, records, fold.world())
+  if (divergence === null) run.verified = fold.world()
+  return { ...auditOf(run), divergence }
 }
 
 function auditOf({ fold, tape }: State): Audit {
