@@ -163,11 +163,9 @@ test.describe('in virtual time', () => {
 
   test('a failure says how to repeat it', async ({ cluster, expectReport }, { line }) => {
     expectReport(({ seed }) => {
-      const [, first, second, place] =
-        /^Seed (\d+) .* hash \w{8}\.\nTo repeat it: RAFT_SEED=(\d+) npx playwright test (.*)$/.exec(
-          seed,
-        ) ?? []
-      expect(second).toBe(first)
+      const [, drawn, place] =
+        /^To repeat it: RAFT_SEED=(\d+) npx playwright test (.*)/.exec(seed) ?? []
+      expect(seed).toMatch(new RegExp(`\nSeed ${drawn} ends .* hash \\w{8}\\.$`))
       expect(place).toMatch(new RegExp(`kit-report.spec.ts:${line} .*--project=chromium$`))
     })
     await expect(cluster).toHold('x', '1', { timeout: 500 })

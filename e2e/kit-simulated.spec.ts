@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
+import { connectionOf } from '../kit/playwright/cluster'
 import { expect, test, type Cluster } from '../kit/playwright/index'
 import { expectFinalFailure } from './pages/kit'
 
@@ -23,6 +24,15 @@ test('a seed gives one run, however long the test takes between its calls', asyn
   const hurried = await runOf(7, async () => {})
   expect(await runOf(7, () => sleep(50))).toEqual(hurried)
   expect(await runOf(8, async () => {})).not.toEqual(hurried)
+})
+
+test('a further cluster has a seed that follows from that of the test', async ({
+  cluster,
+  another,
+}) => {
+  expect([cluster, await another()].map((each) => connectionOf(each).seed)).toEqual([
+    7, 2_501_168_637,
+  ])
 })
 
 test('limits are in the time of the cluster', async ({ cluster }) => {
@@ -58,7 +68,8 @@ test('a load reads and swaps, from several clients', async ({ cluster }) => {
     expect(story).toContain(`${client} asks the cluster: get`)
   expect(await cluster.get('register')).toMatch(/^value-/)
 
-  await (await cluster.load({ commands: 8, mix: { increment: 3, get: 1 }, prefix: 'b-' })).finish()
+  const mix = { increment: 75, get: 25 }
+  await (await cluster.load({ commands: 8, mix, prefix: 'b-' })).finish()
   expect([await cluster.get('b-counter'), await cluster.get('b-journal')]).toEqual(['6', null])
 })
 
@@ -128,7 +139,9 @@ test.describe('a routed page', () => {
   const statusOf = (address: string) => fetch(address).then(({ status }) => status)
 
   test('gets a fault only for the chosen addresses', async ({ backend, context, page }) => {
-    await backend.route(page, '**/api/v1/**')
+    const closed = await context.newPage()
+    for (const each of [page, closed]) await backend.route(each, '**/api/v1/**')
+    await closed.close()
     await backend.failNextRequests(1, { url: '**/kv/a', status: 501 })
     await backend.failNextRequests(1, { url: /b$/, status: 502 })
     await backend.failNextRequests(1, { url: ({ pathname }) => pathname === '/c', status: 503 })

@@ -183,7 +183,7 @@ test.describe('with one server', () => {
     await cluster.crash('all')
     await cluster.load({ commands: 3 })
     await cluster.reload()
-    await expectFinalFailure(cluster, 'None of the load’s 3 commands was acknowledged')
+    await expectFinalFailure(cluster, 'None of the load’s 3 writes was acknowledged')
   })
 
   test('lost and doubled commands of a load fail the test, though its page is closed', async ({

@@ -106,7 +106,8 @@ function kitSections(): readonly string[] {
     )
     if (title.startsWith('`cluster`')) for (const { name } of members) known.add(name)
     return sections(part, members, (member) => {
-      if (members.findLast(({ name }) => name === member.name) !== member)
+      // Overloads share one example, which follows the last.
+      if (members.findLast(({ name }) => name === member.name)?.parameters !== member.parameters)
         return typedItem(member, answer)
       const example = examples.get(prefix + member.name)
       if (member.parameters !== null)

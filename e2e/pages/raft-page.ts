@@ -8,7 +8,7 @@ import type { RaftOptions } from '../../src/core/raft/index'
 import { ByHand } from './by-hand'
 import { Debug } from './debug'
 import { Disks } from './disks'
-import { startLoad, type Load } from '../../kit/playwright/load'
+import { planOf, startLoad, type Load } from '../../kit/playwright/load'
 import { connectToPage } from '../../kit/playwright/page-connection'
 import { Members } from './members'
 import { Screen } from './screen'
@@ -272,7 +272,7 @@ export class RaftPage {
 
   /** Starts a load in the background. */
   startLoad(options: { readonly commands: number; readonly inFlight: number }): Promise<Load> {
-    return startLoad(connectToPage(this.page, new URL('.', this.page.url()).href), options)
+    return startLoad(connectToPage(this.page, new URL('.', this.page.url()).href), planOf(options))
   }
 
   /**

@@ -90,8 +90,8 @@ export interface Cluster
   /** Pauses time and goes on step by step until a condition is true: `count(S.role == leader) > 0`. */
   stepUntil(condition: string): Promise<void>
   /**
-   * Sends commands in the background. At the end of the test the cluster is healed, and each acknowledged command
-   * must have taken effect once. A load of which nothing was acknowledged fails the test.
+   * Sends commands in the background. At the end of the test the cluster is healed, and each acknowledged write
+   * must have taken effect once. A load of which no write was acknowledged fails the test.
    */
   load(options?: LoadOptions): Promise<Load>
   /**

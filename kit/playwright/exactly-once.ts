@@ -7,9 +7,11 @@ export function checkExactlyOnce(
   servers: readonly ServerState[],
   prefix: string,
 ): void {
-  if (!asked.some(({ isAcknowledged }) => isAcknowledged))
+  const writes = asked.filter(({ kind }) => kind !== 'get')
+  const [what, sent] = writes.length > 0 ? ['writes', writes] : ['commands', asked]
+  if (!sent.some(({ isAcknowledged }) => isAcknowledged))
     throw new Error(
-      `None of the load’s ${asked.length} commands was acknowledged, so it shows nothing.`,
+      `None of the load’s ${sent.length} ${what} was acknowledged, so it shows nothing.`,
     )
   if (servers.length === 0) throw new Error('There is no server to check the load on.')
   for (const { id, values } of servers) {
@@ -34,6 +36,7 @@ function problemsOf(
   const lost = [
     ...acknowledged('put').filter((number) => valueOf(`key-${number}`) !== `value-${number}`),
     ...acknowledged('append').filter((number) => !written.has(number)),
+    ...lostSwaps(asked, valueOf('register') ?? null),
   ]
   const twice = journal.filter((number, i) => journal.indexOf(number) !== i)
   const counter = Number(valueOf('counter') ?? 0)
@@ -50,4 +53,13 @@ function problemsOf(
       ? []
       : [`The counter is ${counter} after ${most} increments, ${least} of them acknowledged.`]),
   ]
+}
+
+/** No value is written twice. So a swap is lost if the value that it replaced is still there, or was replaced again. */
+function lostSwaps(asked: readonly Asked[], register: string | null): readonly number[] {
+  const swaps = asked.filter(({ replaced }) => replaced !== undefined)
+  const lastByValue = new Map(swaps.map(({ replaced, number }) => [replaced, number]))
+  return swaps
+    .filter(({ replaced, number }) => replaced === register || lastByValue.get(replaced) !== number)
+    .map(({ number }) => number)
 }

@@ -60,7 +60,7 @@ async function tellHowToRepeat(
     lines.push(`Seed ${connection.seed} ends at event ${event}, with the hash ${hash}.`)
   }
   if (lines.length === 0) return
-  const text = [...lines, `To repeat it: ${repeatCommand(testInfo, drawnSeed)}`].join('\n')
-  // Reporters print the body of an attachment beside the error.
+  const text = [`To repeat it: ${repeatCommand(testInfo, drawnSeed)}`, ...lines].join('\n')
+  // Reporters print the first 300 characters of an attachment beside the error.
   testInfo.attachments.push({ name: 'seed', contentType: 'text/plain', body: Buffer.from(text) })
 }

@@ -44,18 +44,13 @@ export interface Load {
   /** How many commands were acknowledged so far. */
   acknowledged(): Promise<number>
   /**
-   * Checks that a command was acknowledged, and that each of these servers executed every acknowledged command exactly
-   * once and no other command twice. The kit calls it at the end of the test.
+   * Checks that a write was acknowledged, and that each of these servers executed every acknowledged write exactly
+   * once and no other write twice. Only `toBeLinearizable()` checks the reads. The kit calls it at the end of the test.
    */
   expectExactlyOnce(servers: readonly ServerState[]): Promise<void>
 }
 
-export async function startLoad(
-  connection: Connection,
-  options: LoadOptions,
-  prefix = '',
-): Promise<Load> {
-  const plan = planOf(options, prefix)
+export async function startLoad(connection: Connection, plan: Plan): Promise<Load> {
   await connection.evaluate(startInScope, plan)
   /** The results at the end of the load. A reload of the page would lose them. */
   let ended: readonly Asked[] | null = null
@@ -95,7 +90,8 @@ export async function startLoad(
   }
 }
 
-function planOf(options: LoadOptions, usualPrefix: string): Plan {
+/** Throws if an option is wrong. */
+export function planOf(options: LoadOptions, usualPrefix = ''): Plan {
   checkOptions(options, ['commands', 'inFlight', 'clients', 'mix', 'prefix'])
   const { commands = 100, inFlight = 5, clients = 3, prefix = usualPrefix } = options
   const { mix = { put: 1, append: 1, increment: 1, cas: 1, get: 3 } } = options
@@ -105,9 +101,14 @@ function planOf(options: LoadOptions, usualPrefix: string): Plan {
   if (typeof prefix !== 'string') throw new Error('“prefix” must be a text.')
   checkOptions(mix, kinds)
   for (const kind of kinds) checkWholeNumber(`The share of ${kind}`, mix[kind] ?? 0, 0, 100)
-  const turns = Array.from({ length: 100 }, (_, round) =>
-    kinds.filter((kind) => (mix[kind] ?? 0) > round),
-  ).flat()
+  // Each kind is spread evenly over a round, so that a fault meets all of them.
+  const turns = kinds
+    .flatMap((kind) => {
+      const share = mix[kind] ?? 0
+      return Array.from({ length: share }, (_, i) => ({ kind, place: i / share }))
+    })
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ kind }) => kind)
   if (turns.length === 0) throw new Error('“mix” must give one kind of command a share.')
   return { id: crypto.randomUUID(), commands, inFlight, clients, prefix, turns }
 }

@@ -65,13 +65,14 @@ export class Opener {
     }
   }
 
-  private async simulate({ name, servers = 5, seed }: Another): Promise<Watched> {
+  private async simulate(wanted: Another): Promise<Watched> {
+    const { name, servers = 5 } = wanted
     const { site, timeoutMs } = this.given
     if (name !== undefined && this.simulatedNames.has(name))
       throw new Error(
         `Going on with the cluster ${name} needs a real page: leave \`simulated\` out.`,
       )
-    const connection = connectToSimulated(seed ?? this.drawSeed(), servers, site)
+    const connection = connectToSimulated(this.seedFor(wanted), servers, site)
     const watched = new Watched(connection, site, timeoutMs)
     this.opened.push(watched)
     this.simulatedNames.add(name ?? 'main')
@@ -80,9 +81,12 @@ export class Opener {
   }
 
   /** The first cluster has the seed of the test, and the others have seeds that follow from it. */
-  private drawSeed(): number {
-    if (this.drawnSeed === null) return (this.drawnSeed = seedOfTest(this.given.testInfo))
-    return 1 + (seedOf(this.drawnSeed, String(this.opened.length)) % maxSeed)
+  private seedFor(wanted: Another): number {
+    const { raft, testInfo } = this.given
+    if (wanted !== raft && wanted.seed !== undefined) return wanted.seed
+    const seed = raft.seed ?? (this.drawnSeed = seedOfTest(testInfo))
+    const { length } = this.opened
+    return length === 0 ? seed : 1 + (seedOf(seed, String(length)) % maxSeed)
   }
 
   /** A page that opens the databases of an earlier one continues its history. */

@@ -129,6 +129,9 @@ async function addRoute(
     return isOwn ? route.fallback() : answer(watched, route, responder)
   })
   watched.routed.targets.add(target)
+  const forget = () => void watched.routed.targets.delete(target)
+  if (isPage(target)) target.once('close', forget)
+  else target.once('close', forget)
   for (const { url, mark } of watched.routed.markers) await target.route(url, mark)
 }
 

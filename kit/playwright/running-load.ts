@@ -9,6 +9,8 @@ export interface Asked {
   readonly number: number
   readonly kind: Kind
   isAcknowledged: boolean
+  /** The value that a `cas` is known to have replaced. */
+  replaced?: string | null
 }
 
 /** A load at its cluster. */
@@ -40,7 +42,7 @@ export function startInScope(
   const { live, branches } = raft.debug.state()
   const run = branches.find((each) => each.id === live)?.header.run ?? live
   const asked: Asked[] = []
-  let [most, acknowledged] = [plan.commands, 0]
+  let [most, acknowledged, reads, writes] = [plan.commands, 0, 0, 0]
   let lastWritten = `${prefix}counter`
   let register: string | null = null
 
@@ -55,11 +57,12 @@ export function startInScope(
 
   async function send(number: number): Promise<void> {
     const kind = turns[number % turns.length] ?? 'get'
-    const sent = { number, kind, isAcknowledged: false }
+    const sent: Asked = { number, kind, isAcknowledged: false }
     asked.push(sent)
     const command = commandOf(sent)
     // A write that fails sends its client to the new leader. So the last client only reads, and stays where it gets answers.
-    const turn = number % (kind === 'get' ? clients : Math.max(1, clients - 1))
+    const turn =
+      kind === 'get' ? clients - 1 - (reads++ % clients) : writes++ % Math.max(1, clients - 1)
     const client = `C${turn + 1}.${run.replaceAll(/[^\w-]/g, '-').slice(-40)}`
     const outcome = await raft.request({ ...command, ...(turn > 0 && { client }) })
     if (outcome.type !== 'done') return
@@ -67,6 +70,7 @@ export function startInScope(
     if (reply.type !== 'ok' && reply.type !== 'mismatch') return
     sent.isAcknowledged = true
     acknowledged++
+    if (command.type === 'cas' && reply.type === 'ok') sent.replaced = command.expected
     if (kind === 'cas') register = reply.type === 'ok' ? reply.value : reply.actual
     if (kind !== 'get' && reply.type === 'ok') lastWritten = command.key
   }

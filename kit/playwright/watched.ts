@@ -5,7 +5,7 @@ import { branchesIn, continueBranch, until } from './calls'
 import type { Connection } from './connection'
 import type { Gate } from './hold'
 import { Ledger } from './ledger'
-import { startLoad, type Load, type LoadOptions } from './load'
+import { planOf, startLoad, type Load, type LoadOptions } from './load'
 import { connectToPage } from './page-connection'
 import { beforePageLeaves } from './page-leaving'
 import type { TestStep } from './steps'
@@ -78,10 +78,10 @@ export class Watched {
 
   async startLoad(options: LoadOptions): Promise<Load> {
     const { connection } = this
-    const prefix = this.loadCount === 0 ? '' : `load-${this.loadCount + 1}-`
+    const plan = planOf(options, this.loadCount === 0 ? '' : `load-${this.loadCount + 1}-`)
     this.loadCount++
     const branch = (await branchesIn(connection)).live
-    const load = await startLoad(connection, options, prefix)
+    const load = await startLoad(connection, plan)
     this.loads.push({ load, branch })
     this.loadAddress = connection.page?.url().replace(/#.*/, '') ?? ''
     return load
