@@ -22,7 +22,7 @@ const test = base.extend<{ expectReport: (check: Check) => void }>({
       expect(checks).toHaveLength(1)
       checks[0]?.(await reportOf(testInfo))
       // Only now, so that a wrong report is no expected failure.
-      testInfo.fail()
+      testInfo.expectedStatus = testInfo.status === 'timedOut' ? 'timedOut' : 'failed'
     },
     { auto: true },
   ],
@@ -156,6 +156,17 @@ test('a failed final check has the line of the test', async ({ cluster, expectRe
   await cluster.play()
   await (await cluster.load({ commands: 3 })).finish()
   await cluster.delete('key-0')
+})
+
+test('a timeout says what was waited for, and what helps', async ({ cluster, expectReport }) => {
+  expectReport(({ messages, lines }) => {
+    expect(messages[1]).toMatch(/was waiting for “ask.put x 1”.*setTimeout.*patient: true/)
+    expect(lines[1]).toBe("cluster.ask.put('x', '1').catch(() => {})")
+  })
+  cluster.ask.put('x', '1').catch(() => {})
+  await cluster.until(({ messages }) => messages.length > 0)
+  test.setTimeout(1)
+  await new Promise(() => {})
 })
 
 test.describe('in virtual time', () => {

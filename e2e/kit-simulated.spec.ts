@@ -1,5 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-
 import { connectionOf } from '../kit/playwright/cluster'
 import { expect, test, type Cluster } from '../kit/playwright/index'
 import { expectFinalFailure } from './pages/kit'
@@ -7,7 +5,10 @@ import { expectFinalFailure } from './pages/kit'
 /* The kit in virtual time, and what is the same for both kinds of cluster and needs no real one. */
 test.use({ raft: { simulated: true, seed: 7 } })
 
-test('a seed gives one run, however long the test takes between its calls', async ({ another }) => {
+test('a seed gives one run, however long the test takes between its calls', async ({
+  another,
+  page,
+}) => {
   async function runOf(seed: number, pause: () => Promise<unknown>) {
     const cluster = await another({ seed })
     const load = await cluster.load({ commands: 40 })
@@ -22,7 +23,7 @@ test('a seed gives one run, however long the test takes between its calls', asyn
     return cluster.story(10_000)
   }
   const hurried = await runOf(7, async () => {})
-  expect(await runOf(7, () => sleep(50))).toEqual(hurried)
+  expect(await runOf(7, () => page.goto('about:blank'))).toEqual(hurried)
   expect(await runOf(8, async () => {})).not.toEqual(hurried)
 })
 
@@ -111,6 +112,8 @@ const wrongCalls: readonly (readonly [string, (cluster: Cluster) => Promise<unkn
   ['S5 has crashed', (cluster) => cluster.crash(['S1', 'S5'])],
   ['S5 has crashed', (cluster) => cluster.clock('all', 2)],
   ['S1 is running', (cluster) => cluster.restart(['S5', 'S1'])],
+  ['an `await` is missing', (cluster) => cluster.isolate(Promise.resolve('S1') as never)],
+  ['“not” is undefined', (cluster) => expect(cluster).toHaveLeader({ not: undefined as never })],
   ['from 1 to 9, not 10', (cluster) => cluster.newCluster(10)],
   ['Line 1', (cluster) => cluster.open('nonsense')],
   ['“faults” must be', (cluster) => cluster.chaos({ faults: 0 })],
@@ -128,6 +131,22 @@ test('a wrong argument changes nothing', async ({ cluster }) => {
     await expect(call(cluster)).rejects.toThrow(reason)
     expect((await cluster.state()).events, reason).toBe(before.events)
   }
+})
+
+test('a matcher that is not awaited fails the test', async ({ cluster }) => {
+  expect(cluster)
+    .toHold('x', 'never')
+    .catch(() => {})
+  await cluster.leader()
+  await expectFinalFailure(cluster, 'ended before “expect toHold x never”')
+})
+
+test.describe('under Playwright’s default limit', () => {
+  test.describe.configure({ timeout: 30_000 })
+
+  test('a test has two minutes', ({ raftTimeout }, testInfo) => {
+    expect([raftTimeout, testInfo.timeout]).toEqual([30_000, 120_000])
+  })
 })
 
 test.describe('a routed page', () => {

@@ -3,8 +3,8 @@ import type { Actions } from '../../src/playground/api/requests-by-name'
 import type { LinkRule } from '../../src/core/server/links'
 import { call } from './calls'
 import type { Connection, Scope } from './connection'
-import { checkName, checkOptions } from './names'
-import { resolveRoles, type ServerFinder, type Servers, type Who } from './servers'
+import { checkOptions } from './names'
+import { checkServer, resolveRoles, type ServerFinder, type Servers, type Who } from './servers'
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
 export interface Fault extends AsyncDisposable {
@@ -96,8 +96,9 @@ function linkFaults(connection: Connection, find: ServerFinder) {
   /** The end of a link may also be a client. */
   const peers = async (given: readonly Servers[]): Promise<readonly string[]> => {
     const names = (await resolveRoles(find, { servers: given.flat() })).servers as string[]
-    const known = await connection.evaluate(peersInScope, null)
-    for (const name of names) checkName('server', name, known)
+    const clients = await connection.evaluate(clientsInScope, null)
+    const servers = await find.servers('all')
+    for (const name of names) if (!clients.includes(name)) checkServer(name, servers)
     return names
   }
   const cutAll = async (servers: readonly string[], pairs: readonly Pair[]) => {
@@ -146,11 +147,10 @@ function linkFaults(connection: Connection, find: ServerFinder) {
   } satisfies Partial<Faults>
 }
 
-function peersInScope({ raft }: Scope): readonly string[] {
+function clientsInScope({ raft }: Scope): readonly string[] {
   let names: readonly string[] = []
   const unsubscribe = raft.debug.subscribe((event) => {
-    if (event.type === 'world')
-      names = Object.keys({ ...event.world.servers, ...event.world.clients })
+    if (event.type === 'world') names = Object.keys(event.world.clients)
   })
   unsubscribe()
   return names

@@ -18,10 +18,15 @@ export class BrokenRule extends Error {
 /**
  * Checks a cluster at the end of a test. In every branch and page, the recording must reproduce the servers' states, and
  * no invariant may be broken that the test didn't expect. Unless the test has failed already, acknowledged commands of
- * loads must have taken effect exactly once, and each fault of requests must have met one. Returns the problem, or null.
+ * loads must have taken effect exactly once, no matcher may be pending, and each fault of requests must have met one. Returns the problem, or null.
  */
 export async function finalCheck(watched: Watched, isFailed = false): Promise<Error | null> {
   const { ledger, mayBreak, problems, steps, requestFaults } = watched
+  const pending = steps.find(({ isMatcher, isPending }) => isMatcher === true && isPending)
+  if (!isFailed && pending !== undefined)
+    problems.push(
+      new Error(`The test ended before “${pending.title}” did: an \`await\` is missing.`),
+    )
   const unexpected = () =>
     findingsOf(ledger.sessions).filter(({ invariant }) => invariant === null || !mayBreak)
   if (!isFailed && unexpected().length === 0) await watched.checkLoads()

@@ -33,8 +33,14 @@ const matchers = {
     wanted: Who | (LeaderWanted & Waiting) = {},
     options: Waiting = {},
   ) {
-    const given = typeof wanted === 'string' || isServerState(wanted) ? { server: wanted } : wanted
+    const given: LeaderWanted & Waiting =
+      typeof wanted === 'string' || isServerState(wanted) ? { server: wanted } : wanted
     checkOptions(given, ['server', 'not', 'after', 'timeout'])
+    // Left out by mistake, it would make the assertion weaker than it reads.
+    const unset = (['server', 'not', 'after'] as const).find(
+      (name) => name in given && given[name] === undefined,
+    )
+    if (unset !== undefined) throw new Error(`“${unset}” is undefined. Is an \`await\` missing?`)
     const { server, not, after, ...waiting } = given
     if (after !== undefined && !Number.isFinite(after)) throw new Error('“after” must be a term.')
     const leader = {
@@ -143,7 +149,7 @@ function matchersAsSteps<All extends Matchers>(all: All): All {
     function called(this: ExpectMatcherState, cluster: Cluster, ...values: readonly unknown[]) {
       const { watched, plain } = partsOf(cluster)
       const title = titleOf(`expect ${this.isNot ? 'not.' : ''}${name}`, values)
-      const named = { type: 'call', title, callers: callersOf(called) } as const
+      const named = { type: 'call', title, callers: callersOf(called), isMatcher: true } as const
       return takeStep(watched, named, () => matcher.call(this, plain, ...values))
     }
     return [name, called]

@@ -50,7 +50,7 @@ export function serverFinderIn(connection: Connection, timeoutMs: number): Serve
       ({ raft }) => raft.state().servers.map(({ id }) => id),
       null,
     )
-    checkName('server', who, [...all, ...roles])
+    checkServer(who, all)
     return who === 'all' ? all : [who]
   }
 
@@ -65,6 +65,14 @@ export function serverFinderIn(connection: Connection, timeoutMs: number): Serve
       return [...new Set((await Promise.all(list.map(serversOf))).flat())]
     },
   }
+}
+
+/** Throws unless this is a role or one of these servers. */
+export function checkServer(given: unknown, servers: readonly string[]): void {
+  if (given instanceof Promise) throw new Error('This server is a promise: an `await` is missing.')
+  if (typeof given === 'object' && given !== null && 'undo' in given)
+    throw new Error('This is a fault, and its `server` is the server.')
+  checkName('server', given, [...servers, ...roles])
 }
 
 /** The name of exactly one server. */
@@ -87,6 +95,7 @@ export async function resolveRoles<Fields extends object>(
     roles.includes(value as string) || isServerState(value)
   const resolve = async (value: unknown): Promise<unknown> => {
     if (needsName(value)) return oneServer(find, value)
+    if (value instanceof Promise) checkServer(value, [])
     if (typeof value !== 'object' || value === null) return value
     if (!Array.isArray(value)) return resolveRoles(find, value)
     const lists = value.map(async (each) =>

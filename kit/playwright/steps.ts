@@ -18,6 +18,7 @@ export interface TestStep {
   /** A disposal is the end of an `await using` block. A request comes from a routed page. */
   readonly type: 'call' | 'disposal' | 'request'
   readonly title: string
+  readonly isMatcher?: boolean
   /** Who sent a request: `page 1, request 3`. */
   readonly source?: string
   /** The test's stack, innermost first. */
@@ -30,7 +31,7 @@ export interface TestStep {
 /** Adds a step to the list and carries it out. An error gets the step's callers as its stack. */
 export async function takeStep<Answer>(
   { connection, steps }: { readonly connection: Connection; readonly steps: TestStep[] },
-  named: Pick<TestStep, 'type' | 'title' | 'callers'>,
+  named: Pick<TestStep, 'type' | 'title' | 'callers' | 'isMatcher'>,
   act: () => Answer | Promise<Answer>,
 ): Promise<Answer> {
   const step: TestStep = {

@@ -53,8 +53,9 @@ test('lossy links under load', async ({ cluster }) => {
 test('rolling restart', async ({ cluster }) => {
   const load = await cluster.load({ commands: 10_000 })
   for (const server of await cluster.servers('all')) {
-    await using _ = await cluster.crash(server)
+    const crashed = await cluster.crash(server)
     await load.untilAcknowledged(5)
+    await crashed.undo()
   }
   await load.stop()
   await expectAgreement(cluster)

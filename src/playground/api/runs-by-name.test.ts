@@ -4,7 +4,7 @@ import { checkLinearizability } from '../../judge/linearizability/linearizabilit
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../debug/open-debugger'
 import { scenarioLink } from '../sharing/scenario-link'
-import { pagePorts } from '../page-ports'
+import { pagePorts } from '../../runtime/cluster/page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import { emptyMap } from '../../core/lib/persistent-map'
 import { plainHeader } from '../../core/world/testing/header'

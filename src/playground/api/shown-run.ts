@@ -1,7 +1,7 @@
 // A tab has the sandbox, and at most one page with a run of its own: a demo, a lesson or a link. `window.raft` is one
 // object for the life of the tab, and each of its calls goes to the run that is on the screen.
 import { weakMemoize } from '../../core/lib/memoize'
-import { pagePorts } from '../page-ports'
+import { pagePorts } from '../../runtime/cluster/page-ports'
 import { follow, shownRunStore, type Run, type Runs } from '../store/shown-run-store'
 import { createUntil, isAnyServerUp } from './until'
 import { createRaftApi, type RaftApi } from './window-raft'

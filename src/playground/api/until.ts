@@ -1,7 +1,7 @@
 import { RequestError } from '../../core/lib/request-error'
 import { whyNoCommit } from '../../core/explain/why-no-commit'
 import { unknownName } from '../../core/lib/near-word'
-import type { PagePorts } from '../page-ports'
+import type { PagePorts } from '../../runtime/cluster/page-ports'
 import type { Run } from '../store/shown-run-store'
 import { snapshotOf, type RaftState } from './snapshot'
 

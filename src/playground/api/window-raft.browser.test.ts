@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { openRealCluster } from '../../runtime/cluster/testing/real-cluster'
 import type { Debugger } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
-import { pagePorts } from '../page-ports'
+import { pagePorts } from '../../runtime/cluster/page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import type { RaftState } from './snapshot'
 import { createRaftApi, type RaftApi } from './window-raft'

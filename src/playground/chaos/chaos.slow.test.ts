@@ -8,7 +8,7 @@ import { simulateChaos as simulate, usualChaos as usual } from '../testing/simul
 import { runChaos } from './run-chaos'
 import { chaosLink, chaosSettings, parseChaosLink } from './settings'
 import { verdictOf, type Evidence } from './verdict'
-import { pagePorts } from '../page-ports'
+import { pagePorts } from '../../runtime/cluster/page-ports'
 
 const empty = newWorld(plainHeader)
 /** `CHAOS_SEEDS=10` runs ten. */

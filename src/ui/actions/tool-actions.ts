@@ -1,4 +1,4 @@
-import { pagePorts } from '../../playground/page-ports'
+import { pagePorts } from '../../runtime/cluster/page-ports'
 import { chaosStoreOf, isChaosRunning, showFailure } from '../../playground/store/chaos-store'
 import { addNotice } from '../../playground/store/cluster-store'
 import { loadOf } from '../../playground/store/load-store'

@@ -245,10 +245,11 @@ describe('demos that an earlier release has stored', () => {
   }
 
   const write = demos.find(({ name }) => name === 'write') ?? expect.fail()
+  const released = demos.filter(({ name }) => !['who-can-win', 'log-repair'].includes(name))
 
   it.each<[string, readonly (readonly [Demo, number])[]]>([
-    ['the first ten', demos.slice(0, 10).map((demo) => [demo, 1])],
-    ['the last ten', demos.slice(-10).map((demo) => [demo, 1])],
+    ['the first ten', released.slice(0, 10).map((demo) => [demo, 1])],
+    ['the last ten', released.slice(-10).map((demo) => [demo, 1])],
     ['one, ten times', Array.from({ length: 10 }, (_, i) => [write, i + 1])],
   ])('give way to every fork: %s', async (_, openings) => {
     for (const [demo, opening] of openings) await storeDemo(demo, opening)

@@ -1,6 +1,6 @@
 import { runChaos } from '../../../playground/chaos/run-chaos'
 import { parseChaosLink } from '../../../playground/chaos/settings'
-import { pagePorts } from '../../../playground/page-ports'
+import { pagePorts } from '../../../runtime/cluster/page-ports'
 import { chaosStoreOf, showFailure } from '../../../playground/store/chaos-store'
 import { until } from '../../../playground/store/until'
 import type { Stores } from '../../parts/stores'

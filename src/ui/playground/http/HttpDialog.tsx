@@ -12,7 +12,7 @@ import { useStores, type Stores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './HttpDialog.module.css'
-import { pagePorts } from '../../../playground/page-ports'
+import { pagePorts } from '../../../runtime/cluster/page-ports'
 
 interface Asked {
   readonly method: string

@@ -1,6 +1,6 @@
-import type { HistoryOperation } from '../judge/linearizability/history'
-import type { AnswerCheck } from '../judge/linearizability/wrong-answers'
-import { afterMs } from '../runtime/cluster/task-queue'
+import type { HistoryOperation } from '../../judge/linearizability/history'
+import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
+import { afterMs } from './task-queue'
 
 /** What chaos and `window.raft` need from their page. A cluster in virtual time brings its own. */
 export interface PagePorts {
@@ -19,7 +19,6 @@ export const pagePorts: PagePorts = {
     return () => clearTimeout(timer)
   },
   tick: () => afterMs(15),
-  check: async (operations) =>
-    (await import('../runtime/cluster/live/checker-thread')).checkInWorker(operations),
+  check: async (operations) => (await import('./live/checker-thread')).checkInWorker(operations),
   page: () => `${location.origin}${location.pathname}`,
 }
