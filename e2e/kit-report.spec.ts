@@ -160,7 +160,7 @@ test('a failed final check has the line of the test', async ({ cluster, expectRe
 
 test('a timeout says what was waited for, and what helps', async ({ cluster, expectReport }) => {
   expectReport(({ messages, lines }) => {
-    expect(messages[1]).toMatch(/was waiting for “ask.put x 1”.*setTimeout.*patient: true/)
+    expect(messages[1]).toMatch(/was waiting for “ask.put x 1”.*more time.*patient: true/)
     expect(lines[1]).toBe("cluster.ask.put('x', '1').catch(() => {})")
   })
   cluster.ask.put('x', '1').catch(() => {})
