@@ -270,9 +270,10 @@ export class RaftPage {
     await this.page.evaluate((wanted) => window.raft.setSpeed(wanted), speed)
   }
 
-  /** Starts a load in the background. */
+  /** Starts a load of writes in the background. */
   startLoad(options: { readonly commands: number; readonly inFlight: number }): Promise<Load> {
-    return startLoad(connectToPage(this.page, new URL('.', this.page.url()).href), planOf(options))
+    const connection = connectToPage(this.page, new URL('.', this.page.url()).href)
+    return startLoad(connection, planOf({ ...options, mix: { put: 1, append: 1, increment: 1 } }))
   }
 
   /**
