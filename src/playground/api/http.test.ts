@@ -4,9 +4,10 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import type { ClientResult } from '../../core/client/client'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import type { Cluster } from '../../runtime/cluster/cluster'
-import { openAnsweringCluster } from '../../runtime/cluster/testing/answering-cluster'
+import { openRunningCluster } from '../../runtime/cluster/simulated/running-cluster'
 import { openDebugger } from '../debug/open-debugger'
-import { serverId } from '../../core/raft/index'
+import { isOperationType } from '../../core/kv/operation'
+import { fromMs, serverId } from '../../core/raft/index'
 import { pagePorts } from '../../runtime/cluster/page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import { newHealth } from '../store/health'
@@ -27,6 +28,23 @@ function open(cluster: Cluster): Page {
   const debug = openDebugger(cluster)
   const store = createClusterStore(debug)
   return { raft: createRaftApi(debug, store, pagePorts), http: createHttp(debug, store, pagePorts) }
+}
+
+/** A cluster whose time passes until each command is answered. */
+async function openAnsweringCluster(): Promise<Cluster> {
+  const cluster = openRunningCluster({ ...plainHeader, servers: plainHeader.servers.length })
+  await cluster.request({ type: 'play' })
+  return {
+    ...cluster,
+    async request(asked) {
+      const answer = cluster.request(asked)
+      let isPending = isOperationType(asked.type)
+      const end = () => (isPending = false)
+      answer.then(end, end)
+      while (isPending && cluster.tick(fromMs(1000))) await Promise.resolve()
+      return answer
+    },
+  }
 }
 
 /** A request such as `PUT kv/x`, and its answer: the status, the headers that matter, and the body. */
@@ -66,8 +84,8 @@ const onlyNew = { 'If-None-Match': '*' }
 const redirected = 'is not confirmed – that server does not lead: S1 does.'
 const conflict = '409 cas x is not confirmed – x holds 3: nothing was changed.'
 
-describe('a cluster with a leader', () => {
-  const page = open(openAnsweringCluster())
+describe('a cluster with a leader', async () => {
+  const page = open(await openAnsweringCluster())
   beforeAll(() => page.raft.timeout('S1'))
 
   it.each<Exchange>([
@@ -168,8 +186,8 @@ describe('a cluster with a leader', () => {
   })
 })
 
-describe('HEAD and If-Match: *', () => {
-  const page = open(openAnsweringCluster())
+describe('HEAD and If-Match: *', async () => {
+  const page = open(await openAnsweringCluster())
   const headers = { 'If-Match': '*' }
   const absent = '409 There is no key x: nothing was changed.'
   beforeAll(() => page.raft.timeout('S1'))
@@ -190,7 +208,7 @@ describe('HEAD and If-Match: *', () => {
   ] as const)(
     'another client’s $type between the read and the write',
     async ({ type, says, value }) => {
-      const cluster = openAnsweringCluster()
+      const cluster = await openAnsweringCluster()
       const racing: Page = open({
         ...cluster,
         async request(request) {
@@ -241,7 +259,7 @@ describe('a command without success', () => {
   })
 
   it('is foreseen by the health', async () => {
-    const page = open(openAnsweringCluster())
+    const page = open(await openAnsweringCluster())
     const health = (says: string) =>
       expectExchange(page, { ask: 'GET health', says: `503 Retry-After: 1 ${says}` })
     await health('There is no leader.')
@@ -254,7 +272,7 @@ describe('a command without success', () => {
 })
 
 it('metrics are in the text format of Prometheus', async () => {
-  const page = open(openAnsweringCluster())
+  const page = open(await openAnsweringCluster())
   // The first request begins to count.
   await answerTo(page.http, { ask: 'GET metrics' })
   await page.raft.timeout('S1')
@@ -267,9 +285,9 @@ it('metrics are in the text format of Prometheus', async () => {
   expect(metrics.find(({ name }) => name === 'raft_commit_duration_seconds')?.type).toBe('SUMMARY')
 })
 
-it('a summary has the sum of its observations, in seconds', () => {
+it('a summary has the sum of its observations, in seconds', async () => {
   const commitLatency = withLatency(withLatency(noLatencies, 250_000, 2), 1_000_000)
-  const { servers } = open(openAnsweringCluster()).raft.state()
+  const { servers } = open(await openAnsweringCluster()).raft.state()
   const text = metricsText(servers, { [serverId('S1')]: { ...newHealth, commitLatency } })
   expect(text).toContain(
     'raft_commit_duration_seconds_sum{server="S1"} 1.5\nraft_commit_duration_seconds_count{server="S1"} 3',
@@ -277,7 +295,7 @@ it('a summary has the sum of its observations, in seconds', () => {
 })
 
 it('the OpenAPI document has every status that was answered above, and no other', async () => {
-  const page = open(openAnsweringCluster())
+  const page = open(await openAnsweringCluster())
   const response = await answerTo(page.http, { ask: 'GET openapi.json' })
   const { paths } = (await response.json()) as {
     readonly paths: Readonly<

@@ -43,11 +43,11 @@ describe('a chaos run', () => {
   })
 
   it('fails on stale local reads, which break no invariant', async () => {
-    const { result, cluster } = await simulate({
-      servers: 3,
-      seed: 2,
-      options: { ...usual.options, reads: 'local' },
-    })
+    const options = { ...usual.options, reads: 'local' } as const
+    // Not every run has a read at a server that is behind.
+    let { result, cluster } = await simulate({ servers: 3, seed: 1, options })
+    for (let seed = 2; seed <= 10 && result.verdict === 'pass'; seed++)
+      ({ result, cluster } = await simulate({ servers: 3, seed, options }))
     expect(result.verdict).toBe('fail')
     expect((await cluster.verify()).violations).toEqual([])
   })

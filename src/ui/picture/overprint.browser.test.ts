@@ -21,7 +21,7 @@ const frames = [
   { lines: `${five}; timeout S1; timeout S3; deliver RV S1>S2; deliver RV S3>S4`, words: 'voted' },
   {
     lines: `${five}; timeout S1; settle; put A x=1 @S1; settle; part S1,S2|S3,S4,S5; put B basket=twelve_red_apples @S1; put C y=2 @S1; settle; timeout S3; settle; put D x=3 @S3`,
-    words: 'baske',
+    words: /baske.*x=3/u,
   },
 ]
 

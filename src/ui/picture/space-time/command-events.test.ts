@@ -1,21 +1,25 @@
 import { expect, it } from 'vitest'
 
-import { openAnsweringCluster } from '../../../runtime/cluster/testing/answering-cluster'
+import { plainHeader } from '../../../core/world/testing/header'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import { describeStep } from '../../../core/explain/sentences'
 import { serverId } from '../../../core/raft/index'
 import { eventsOfCommand } from './command-events'
 
 it('a write is explained from its request to its answer', async () => {
-  const cluster = openAnsweringCluster()
+  const cluster = openSimulatedCluster(plainHeader)
   const steps: RecordedStep[] = []
   cluster.subscribe((event) => {
     if (event.type === 'records') steps.push(...event.steps)
   })
   const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null } as const
   await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
-  await cluster.request({ ...put, key: 'y' })
-  await cluster.request(put)
+  for (const key of ['y', 'x']) {
+    let isPending = true
+    void cluster.request({ ...put, key }).then(() => (isPending = false))
+    while (isPending) await cluster.request({ type: 'step' })
+  }
   const events = eventsOfCommand(steps, 'x')
   expect(steps.filter(({ event }) => events.has(event)).map(describeStep)).toEqual([
     'C1 asks the cluster: put x=1.',
