@@ -89,7 +89,8 @@ export default defineConfig({
           name: 'conformance',
           environment: 'node',
           include: [conformanceTests],
-          exclude: process.env['CONFORMANCE_TRACES'] === undefined ? ['src/judge/traces/**'] : [],
+          exclude:
+            process.env['CONFORMANCE_TRACES'] === undefined ? ['src/lab/judge/traces/**'] : [],
         },
       },
       {

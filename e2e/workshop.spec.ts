@@ -6,7 +6,7 @@ import { build, runnerImport } from 'vite'
 
 import { root } from '../scripts/install.mjs'
 import { scriptText } from '../scripts/script-text.mjs'
-import type { Exercise } from '../src/workshop/exercises'
+import type { Exercise } from '../src/lab/workshop/exercises'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
 
@@ -55,7 +55,7 @@ test('a repair goes from its failure to a pass, and code from a link waits for a
 
 /** Vite loads them, because they import our Raft as text. */
 async function loadExercises(): Promise<readonly Exercise[]> {
-  const path = join(root, 'src/workshop/exercises.ts')
+  const path = join(root, 'src/lab/workshop/exercises.ts')
   return (await runnerImport<{ exercises: readonly Exercise[] }>(path)).module.exercises
 }
 

@@ -18,8 +18,8 @@ const testsByData = {
   'etcd-quorum.json': 'src/core/raft/quorum',
   'etcd-confchange.json': 'src/core/raft/configuration',
   'etcd-interaction.json': 'src/core/raft/interaction',
-  porcupine: 'src/judge/linearizability/porcupine',
-  knossos: 'src/judge/linearizability/knossos',
+  porcupine: 'src/linearizability/porcupine',
+  knossos: 'src/linearizability/knossos',
 }
 
 const traces = args.find((name) => existsSync(join(locate(name), 'index.json')))
@@ -36,13 +36,13 @@ if (args.length === 0 || missing !== undefined) {
   process.exitCode = 2
 } else {
   install()
-  if (vectors === undefined) filters.push('src/judge/traces/')
+  if (vectors === undefined) filters.push('src/lab/judge/traces/')
   else process.env['CONFORMANCE_DIR'] = locate(vectors)
   if (vectors !== undefined && filters.length === 0) {
     for (const [name, tests] of Object.entries(testsByData))
       if (existsSync(join(locate(vectors), name))) filters.push(tests)
       else console.log(`There is no ${name}, so its tests are left out.`)
-    filters.push('src/judge/traces/')
+    filters.push('src/lab/judge/traces/')
   }
   if (traces === undefined)
     console.log('No folder of traces was given, so their tests are left out.')

@@ -27,7 +27,7 @@ export const css: CSSOptions = {
 /**
  * Allows only what the site does: run the scripts that stand in the page and in the workshop's frame, use the page's
  * styles, load its own scripts, start threads from them or from copies of them, and use two Trusted Types policies
- * (`src/hosting.ts` and `src/workshop/sandbox/run-in-frame.ts`).
+ * (`src/hosting.ts` and `src/lab/workshop/sandbox/run-in-frame.ts`).
  */
 function securityPolicy(script: string, styles: string): string {
   const frameScript = readFileSync(join(root, 'workers/workshop-frame.js'), 'utf8')

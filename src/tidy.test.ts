@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 
 const model = ['core/lib', 'core/raft', 'core/kv', 'core/server', 'core/client', 'core/world']
-const engine = ['core', 'judge', 'runtime']
-const products = [...engine, 'course', 'playground', 'workshop']
+const engine = ['core', 'linearizability', 'runtime']
+const products = [...engine, 'course', 'playground']
 const debugging = [
   'playground/story',
   'playground/debug',
@@ -27,20 +27,21 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'core/explain': model,
   'core/invariants': model,
   'core/outlook': model,
-  judge: ['core'],
-  // It judges other people's Rafts, so it must not share code with ours.
-  'judge/traces': ['core/lib'],
+  linearizability: ['core'],
   'runtime/adapters': model,
   'runtime/storage': [...model, 'runtime/adapters'],
-  'runtime/sim': ['core', 'judge', 'runtime/adapters'],
-  'runtime/cluster': ['core', 'judge', 'runtime/adapters', 'runtime/sim', 'runtime/storage'],
+  'runtime/sim': ['core', 'linearizability', 'runtime/adapters'],
+  'runtime/cluster': [
+    'core',
+    'linearizability',
+    'runtime/adapters',
+    'runtime/sim',
+    'runtime/storage',
+  ],
   'runtime/recording': ['core', 'runtime/adapters'],
   'runtime/scenario': engine,
   'runtime/board': engine,
   course: engine,
-  workshop: ['core', 'judge'],
-  // Only tests: they play the course's scenarios on the workshop's Raft.
-  'workshop/figure-2': [...engine, 'workshop'],
   'playground/story': engine,
   'playground/debug': [...engine, 'playground/story'],
   'playground/board': [...engine, 'playground/debug'],
@@ -56,11 +57,19 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'ui/picture': [...products, 'ui/parts', 'ui/actions'],
   'ui/controls': sharedUi,
   'ui/playground': sharedUi,
-  'ui/judge': [...sharedUi, 'ui/playground'],
   'ui/course': [...sharedUi, 'ui/playground'],
-  'ui/workshop': [...sharedUi, 'ui/playground', 'ui/judge', 'ui/course'],
-  'ui/app': [...products, 'ui'],
+  'ui/app': [...products, 'ui', 'lab'],
   bench: [...products, 'ui'],
+  'lab/judge': ['core', 'linearizability'],
+  // It judges other people's Rafts, so it must not share code with ours.
+  'lab/judge/traces': ['core/lib'],
+  // Only tests: they give the runs of our own Raft to the judge.
+  'lab/judge/own-runs': [...engine, 'playground/debug', 'lab/judge'],
+  'lab/workshop': ['core', 'linearizability', 'lab/judge'],
+  // Only tests: they play the course's scenarios on the workshop's Raft.
+  'lab/workshop/figure-2': [...engine, 'lab/judge', 'lab/workshop'],
+  'lab/ui/judge': [...sharedUi, 'ui/playground', 'lab/judge'],
+  'lab/ui/workshop': [...sharedUi, 'ui/playground', 'ui/course', 'lab'],
 }
 
 /** Tests, the contracts that adapters share, and code that only those use. */
@@ -84,31 +93,31 @@ const packages: Readonly<Record<string, RegExp>> = {
     ].map((part) => {
       return [
         `@codemirror/${part}`,
-        /^src\/ui\/(parts\/editor|playground\/scenarios|course\/editor|workshop)\//,
+        /^src\/(ui\/(parts\/editor|playground\/scenarios|course\/editor)|lab\/ui\/workshop)\//,
       ]
     }),
   ),
   '@exodus/bytes': /^src\/runtime\/adapters\//,
-  '@lezer/highlight': /^src\/ui\/workshop\//,
+  '@lezer/highlight': /^src\/lab\/ui\/workshop\//,
   '@fontsource-variable/ibm-plex-sans': /^src\/ui\/app\//,
   '@fontsource/ibm-plex-mono': /^src\/ui\/app\//,
   '@testing-library/dom': tests,
   '@testing-library/user-event': tests,
-  '@xstate/react': /^src\/ui\//,
-  '@xyflow/react': /^src\/ui\//,
-  acorn: /^src\/workshop\/sandbox\//,
-  'acorn-walk': /^src\/workshop\/sandbox\//,
+  '@xstate/react': /^src\/(lab\/)?ui\//,
+  '@xyflow/react': /^src\/(lab\/)?ui\//,
+  acorn: /^src\/lab\/workshop\/sandbox\//,
+  'acorn-walk': /^src\/lab\/workshop\/sandbox\//,
   comlink: /^workers\/|^src\/runtime\/cluster\/(live|windows)\//,
   'fake-indexeddb': tests,
   'fast-check': tests,
   idb: /^src\/runtime\/adapters\//,
   'parse-prometheus-text-format': tests,
-  react: /^src\/(ui\/|main\.tsx$)/,
-  'react-dom': /^src\/(ui\/|main\.tsx$)/,
+  react: /^src\/(ui\/|lab\/ui\/|main\.tsx$)/,
+  'react-dom': /^src\/(ui\/|lab\/ui\/|main\.tsx$)/,
   valibot: /^src\/(?!core\/(lib|raft|kv|server|client))/,
   vitest: tests,
-  xstate: /^src\/ui\/.+\/(use-|[\w-]+\.machine)/,
-  zustand: /^src\/(runtime\/storage|playground\/store|ui)\//,
+  xstate: /^src\/(lab\/)?ui\/.+\/(use-|[\w-]+\.machine)/,
+  zustand: /^src\/(runtime\/storage|playground\/store|ui|lab\/ui)\//,
 }
 
 const isTest = (path: string) => tests.test(path)
@@ -116,9 +125,8 @@ const isInFolders = (path: string, folders: readonly string[]) =>
   folders.some((folder) => path.startsWith(`src/${folder}/`))
 const deterministicFolders = [
   'core',
-  'judge/history-formats',
-  'judge/linearizability',
-  'judge/traces',
+  'linearizability',
+  'lab/judge/traces',
   'runtime/adapters',
   'runtime/sim',
   'runtime/scenario',
@@ -359,13 +367,13 @@ describe('the rules catch what they are for', () => {
     ['raft may not import main', 'src/core/raft/a.ts', "import x from '../../main'"],
     [
       'judge/traces may not import core/raft',
-      'src/judge/traces/a.ts',
-      "import '../../core/raft/index'",
+      'src/lab/judge/traces/a.ts',
+      "import '../../../core/raft/index'",
     ],
     [
       'workshop may not import playground/debug',
-      'src/workshop/a.ts',
-      "import '../playground/debug/debugger'",
+      'src/lab/workshop/a.ts',
+      "import '../../playground/debug/debugger'",
     ],
     [
       'ui/picture may not import ui/course',
@@ -536,12 +544,12 @@ function judgeLayer(path: string, target: string): readonly string[] {
   if (dirname(path) === 'src') return []
   const own = layerOf(path)
   if (own === null) return ['is in no layer: add its folder to `layers`']
-  // Every product writes links, and the file that knows their form imports no code.
-  if (target === 'src/route' && !own.startsWith('core/')) return []
+  // Every product writes links and reads files, and the two files that know their forms import no layer.
+  if (['src/route', 'src/input-kind'].includes(target) && !own.startsWith('core/')) return []
   const allowed = [own, ...(layers[own] ?? [])]
   // Any test may use the lessons as data, and a test of the screen may draw the whole app.
   if (isTest(path)) allowed.push('course')
-  if (isTest(path) && own.startsWith('ui/')) allowed.push('ui')
+  if (isTest(path) && /^(lab\/)?ui\b/.test(own)) allowed.push('ui')
   // A test of the story or of sharing needs a debugger, which makes its runs.
   if (isTest(path) && own.startsWith('playground/')) allowed.push('playground')
   if (isInFolders(target, allowed)) return []
@@ -555,7 +563,8 @@ function foldersInCircles(files: readonly File[]): readonly string[] {
     if (!path.startsWith('src/') || isTest(path) || path === preview) continue
     for (const { from } of imports(text)) {
       const siblings = from.startsWith('.') ? siblingFolders(path, join(dirname(path), from)) : null
-      if (siblings === null) continue
+      // The lab builds on the product, and the table of pages leads back to it.
+      if (siblings === null || siblings[1] === 'src/lab') continue
       const [own, other] = siblings
       imported.set(own, (imported.get(own) ?? new Set<string>()).add(other))
     }

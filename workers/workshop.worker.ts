@@ -1,7 +1,7 @@
-import type { Job, Program } from '../src/workshop/protocol'
-import { runJob } from '../src/workshop/job/run-job'
+import type { Job, Program } from '../src/lab/workshop/protocol'
+import { runJob } from '../src/lab/workshop/job/run-job'
 
-/* The end of the script that runs a learner's file. `src/workshop/sandbox/watch-job.ts` puts these two before it. */
+/* The end of the script that runs a learner's file. `src/lab/workshop/sandbox/watch-job.ts` puts these two before it. */
 declare const workshopProgram: Program
 declare const workshopJob: Job
 

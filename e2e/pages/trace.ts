@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
 
 export const sampleTrace = readFileSync(
-  new URL('../../src/judge/trace-run/sample.jsonl', import.meta.url),
+  new URL('../../src/lab/judge/trace-run/sample.jsonl', import.meta.url),
   'utf8',
 )
 

@@ -2,8 +2,8 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
-import { explainHistory } from '../../src/judge/linearizability/explain-history'
-import { readHistory } from '../../src/judge/history-formats/read-history'
+import { explainHistory } from '../../src/linearizability/explain-history'
+import { readHistory } from '../../src/linearizability/history-formats/read-history'
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -1,6 +1,6 @@
 import { Option } from 'commander'
 
-import { readHistory } from '../../src/judge/history-formats/read-history'
+import { readHistory } from '../../src/linearizability/history-formats/read-history'
 import {
   countCalls,
   describeCalls,
@@ -10,8 +10,8 @@ import {
   keysToBlame,
   searchKeys,
   sentenceWithAdvice,
-} from '../../src/judge/linearizability/explain-history'
-import type { History } from '../../src/judge/linearizability/history'
+} from '../../src/linearizability/explain-history'
+import type { History } from '../../src/linearizability/history'
 import { historyOfRun } from '../../src/playground/sharing/run-history'
 import type { SharedRun } from '../../src/runtime/recording/shared-run'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'

@@ -3,12 +3,12 @@ import { gzipSync } from 'node:zlib'
 
 import { expect, it } from 'vitest'
 
-import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { explainHistory } from '../../src/linearizability/explain-history'
 import { inSlices } from '../../src/runtime/recording/in-slices'
-import { readTrace } from '../../src/judge/trace-run/read-trace'
-import { rules } from '../../src/judge/traces/rule-table'
-import { spellings } from '../../src/judge/traces/importer/spellings'
-import { replicated } from '../../src/judge/traces/testing/trace-builder'
+import { readTrace } from '../../src/lab/judge/trace-run/read-trace'
+import { rules } from '../../src/lab/judge/traces/rule-table'
+import { spellings } from '../../src/lab/judge/traces/importer/spellings'
+import { replicated } from '../../src/lab/judge/traces/testing/trace-builder'
 import { cli, tempFolder } from './testing/cli'
 
 const { file } = tempFolder()

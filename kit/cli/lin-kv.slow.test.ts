@@ -2,8 +2,8 @@ import { Readable } from 'node:stream'
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
-import type { HistoryOperation } from '../../src/judge/linearizability/history'
-import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
+import type { HistoryOperation } from '../../src/linearizability/history'
+import { checkLinearizability } from '../../src/linearizability/linearizability'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { randomFrom, draw } from '../../src/core/lib/random'
 import type { NodeMessage } from './harness/protocol'

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 
-import { replicated, type TraceBuilder } from '../../src/judge/traces/testing/trace-builder'
-import { traceLimits } from '../../src/judge/traces/trace'
+import { replicated, type TraceBuilder } from '../../src/lab/judge/traces/testing/trace-builder'
+import { traceLimits } from '../../src/lab/judge/traces/trace'
 import { heap, isHeapFull, oldGenerationLimit } from './memory'
 import { cli, tempFolder } from './testing/cli'
 

@@ -1,7 +1,7 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-import type { History } from '../../src/judge/linearizability/history'
+import type { History } from '../../src/linearizability/history'
 
 /**
  * Node aborts when its heap is full, and no code can catch that. So the commands that read large files watch the heap,

@@ -5,9 +5,9 @@ import {
   clientHistoryFrom,
   foldClients,
   requestsOf,
-} from '../../src/judge/linearizability/client-history'
-import { flatHistory } from '../../src/judge/linearizability/history'
-import { findWrongAnswers } from '../../src/judge/linearizability/wrong-answers'
+} from '../../src/linearizability/client-history'
+import { flatHistory } from '../../src/linearizability/history'
+import { findWrongAnswers } from '../../src/linearizability/wrong-answers'
 import { firstEventOf, type SharedRun } from '../../src/runtime/recording/shared-run'
 import { describeStep } from '../../src/core/explain/sentences'
 import { printable } from '../../src/core/lib/printable'

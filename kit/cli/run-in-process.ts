@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process'
 
-import type { Job } from '../../src/workshop/protocol'
+import type { Job } from '../../src/lab/workshop/protocol'
 import {
   watchJob,
   type Ending,
   type StartThread,
   type ThreadEvent,
   type Watcher,
-} from '../../src/workshop/sandbox/watch-job'
+} from '../../src/lab/workshop/sandbox/watch-job'
 
 /** Runs a learner's file in a process of its own. A thread would not do: an array that grows for ever aborts Node. */
 export function runInProcess(code: string, job: Job, watcher?: Watcher): Promise<Ending> {

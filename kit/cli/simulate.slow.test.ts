@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 
-import { withMistake } from '../../src/workshop/exercise-rafts'
-import { limits } from '../../src/workshop/limits'
-import { correctRaft } from '../../src/workshop/stages'
-import { runCode } from '../../src/workshop/testing/run-code'
+import { withMistake } from '../../src/lab/workshop/exercise-rafts'
+import { limits } from '../../src/lab/workshop/limits'
+import { correctRaft } from '../../src/lab/workshop/stages'
+import { runCode } from '../../src/lab/workshop/testing/run-code'
 import { cli, tempFolder } from './testing/cli'
 
 const { file } = tempFolder()

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 
 import { Option } from 'commander'
 
-import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { explainHistory } from '../../src/linearizability/explain-history'
 import { encodeRunFile } from '../../src/runtime/recording/run-file'
 import { putInPicture } from '../../src/runtime/recording/run-picture'
 import { printable } from '../../src/core/lib/printable'

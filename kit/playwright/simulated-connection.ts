@@ -2,7 +2,7 @@ import { test } from '@playwright/test'
 
 import { version } from '../../src/core/lib/version'
 import { allRules, fromMs, paperOptions } from '../../src/core/raft/index'
-import { findWrongAnswers } from '../../src/judge/linearizability/wrong-answers'
+import { findWrongAnswers } from '../../src/linearizability/wrong-answers'
 import { createHttp } from '../../src/playground/api/http'
 import { createRaftApi } from '../../src/playground/api/window-raft'
 import { openDebugger } from '../../src/playground/debug/open-debugger'

@@ -1,12 +1,12 @@
 import { createCheckedFold } from '../../src/core/invariants/checked-fold'
-import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { explainHistory } from '../../src/linearizability/explain-history'
 import {
   initialClient,
   joinHistories,
   type HistoryOperation,
-} from '../../src/judge/linearizability/history'
-import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
-import { describeVerdict } from '../../src/judge/linearizability/linearizability-words'
+} from '../../src/linearizability/history'
+import { checkLinearizability } from '../../src/linearizability/linearizability'
+import { describeVerdict } from '../../src/linearizability/linearizability-words'
 import type { Point } from '../../src/playground/debug/debugger'
 import { historyOfRun } from '../../src/playground/sharing/run-history'
 import { emptyMap } from '../../src/core/lib/persistent-map'

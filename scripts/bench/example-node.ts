@@ -4,9 +4,9 @@ import { availableParallelism, loadavg } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 
-import { type Edit, edited } from '../../src/workshop/exercise-rafts'
-import { correctRaft } from '../../src/workshop/stages'
-import { mistakes } from '../../src/workshop/testing/variations'
+import { type Edit, edited } from '../../src/lab/workshop/exercise-rafts'
+import { correctRaft } from '../../src/lab/workshop/stages'
+import { mistakes } from '../../src/lab/workshop/testing/variations'
 import { temporaryFolder } from '../install.mjs'
 import { runParts } from './runner'
 

@@ -1,5 +1,5 @@
-import { readHistory } from '../../src/judge/history-formats/read-history'
-import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { readHistory } from '../../src/linearizability/history-formats/read-history'
+import { explainHistory } from '../../src/linearizability/explain-history'
 import { createDice } from '../../src/core/lib/dice'
 import { historySvg } from '../../src/ui/picture/history/history-svg'
 import {

@@ -6,17 +6,17 @@ import { createInterface } from 'node:readline'
 
 import { hasRoomToSearch, isHeapFull } from '../../kit/cli/memory'
 import { decodeStream } from '../../src/runtime/adapters/decode-text'
-import { explainHistory } from '../../src/judge/linearizability/explain-history'
-import { TraceClients } from '../../src/judge/trace-run/trace-clients'
-import { TraceJudge } from '../../src/judge/traces/judge'
-import { verdictLines } from '../../src/judge/traces/report'
-import { traceLimits } from '../../src/judge/traces/trace'
+import { explainHistory } from '../../src/linearizability/explain-history'
+import { TraceClients } from '../../src/lab/judge/trace-run/trace-clients'
+import { TraceJudge } from '../../src/lab/judge/traces/judge'
+import { verdictLines } from '../../src/lab/judge/traces/report'
+import { traceLimits } from '../../src/lab/judge/traces/trace'
 import {
   fuzzerTraces,
   raftMessagesIn,
   recorders,
   verdictOf,
-} from '../../src/runtime/sim/testing/run-trace'
+} from '../../src/lab/judge/own-runs/testing/run-trace'
 import { temporaryFolder } from '../install.mjs'
 import {
   atLeast,

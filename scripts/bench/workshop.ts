@@ -1,9 +1,9 @@
 import { median } from '../../src/bench/closed-loop'
-import type { Stage } from '../../src/workshop/protocol'
-import { correctRaft } from '../../src/workshop/stages'
-import { runCode } from '../../src/workshop/testing/run-code'
-import { correctRafts, mistakes } from '../../src/workshop/testing/variations'
-import { verdictOf, type WorkshopVerdict } from '../../src/workshop/verdict'
+import type { Stage } from '../../src/lab/workshop/protocol'
+import { correctRaft } from '../../src/lab/workshop/stages'
+import { runCode } from '../../src/lab/workshop/testing/run-code'
+import { correctRafts, mistakes } from '../../src/lab/workshop/testing/variations'
+import { verdictOf, type WorkshopVerdict } from '../../src/lab/workshop/verdict'
 import { exactly, required, rounded, runParts, timed, type Part } from './runner'
 
 /**

@@ -16,7 +16,7 @@ import { poll } from './wait.mjs'
 const query = '?greeting=off&speed=0.1'
 const crashCount = process.env['NIGHTLY'] === '1' ? 30 : 10
 const value = 'bär 🛶'
-const sampleTrace = new URL('../../src/judge/trace-run/sample.jsonl', import.meta.url)
+const sampleTrace = new URL('../../src/lab/judge/trace-run/sample.jsonl', import.meta.url)
 
 /**
  * One visit, in order: each step continues where the last one ended.

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, rmdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import type { Message } from '../../../src/judge/traces/trace'
+import type { Message } from '../../../src/lab/judge/traces/trace'
 import { createDice } from '../../../src/core/lib/dice'
 import { reasonOf } from '../../../src/core/lib/reason-of'
 import { Clients } from './clients'

@@ -1,5 +1,5 @@
-import { isFromLeader } from '../../../src/judge/traces/rules/delivery'
-import type { Message } from '../../../src/judge/traces/trace'
+import { isFromLeader } from '../../../src/lab/judge/traces/rules/delivery'
+import type { Message } from '../../../src/lab/judge/traces/trace'
 import type { Cluster } from './cluster'
 import type { Leader } from './traffic-monitor'
 

@@ -3,8 +3,8 @@ import { basename, join } from 'node:path'
 
 import { describe, expect, it } from 'vitest'
 
-import { judgeTrace } from '../../../src/judge/traces/judge'
-import type { Message } from '../../../src/judge/traces/trace'
+import { judgeTrace } from '../../../src/lab/judge/traces/judge'
+import type { Message } from '../../../src/lab/judge/traces/trace'
 import { createDice } from '../../../src/core/lib/dice'
 import { emptyMap } from '../../../src/core/lib/persistent-map'
 import { cli, tempFolder } from '../testing/cli'

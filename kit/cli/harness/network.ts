@@ -1,4 +1,4 @@
-import type { Message } from '../../../src/judge/traces/trace'
+import type { Message } from '../../../src/lab/judge/traces/trace'
 import type { Dice } from '../../../src/core/lib/dice'
 import { unbatch, withId, type Body } from './protocol'
 

@@ -5,10 +5,10 @@ import {
   countCalls,
   type ExplainedHistory,
   type KeyResults,
-} from '../../../src/judge/linearizability/explain-history'
-import type { History } from '../../../src/judge/linearizability/history'
-import { passIfCompacted, verdictJson, verdictLines } from '../../../src/judge/traces/report'
-import type { Verdict } from '../../../src/judge/traces/verdict'
+} from '../../../src/linearizability/explain-history'
+import type { History } from '../../../src/linearizability/history'
+import { passIfCompacted, verdictJson, verdictLines } from '../../../src/lab/judge/traces/report'
+import type { Verdict } from '../../../src/lab/judge/traces/verdict'
 import type { Report } from '../input'
 import type { Problem } from './cluster'
 import { outages } from './nemesis'

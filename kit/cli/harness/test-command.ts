@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 import { Option } from 'commander'
 
-import { searchKeys } from '../../../src/judge/linearizability/explain-history'
+import { searchKeys } from '../../../src/linearizability/explain-history'
 import { wholeNumber, type Command } from '../command'
 import { readMapping } from '../judge'
 import { openTrace } from '../open-trace'

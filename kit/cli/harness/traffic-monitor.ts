@@ -1,5 +1,5 @@
-import { isFromLeader } from '../../../src/judge/traces/rules/delivery'
-import type { Sent, TraceEvent } from '../../../src/judge/traces/trace'
+import { isFromLeader } from '../../../src/lab/judge/traces/rules/delivery'
+import type { Sent, TraceEvent } from '../../../src/lab/judge/traces/trace'
 
 /** What happened in a run, besides its faults. */
 export interface Coverage {

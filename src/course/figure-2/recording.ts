@@ -24,7 +24,7 @@ import { emptyLeader, firstWorld, progressOf } from '../../runtime/scenario/run/
 
 /**
  * A file of `stories`, as the workshop's Raft played it with one line changed. The page may not compile code, so it
- * shows a recording. The test in `workshop/figure-2` writes the recordings, and fails if one is out of date.
+ * shows a recording. The test in `lab/workshop/figure-2` writes the recordings, and fails if one is out of date.
  */
 export interface Recording {
   readonly servers: readonly ServerId[]

@@ -23,7 +23,7 @@ export type SafetyProperty =
 export type Damage = SafetyProperty | 'progress' | 'nothing'
 
 /**
- * What breaks if one line is changed. The test in `workshop/figure-2` makes the change, and runs it. The changes in
+ * What breaks if one line is changed. The test in `lab/workshop/figure-2` makes the change, and runs it. The changes in
  * `course/what-if` are kept for the final test, so no claim may be about one of them.
  */
 export interface Claim {

@@ -1,6 +1,6 @@
 import { emptyMap } from '../../core/lib/persistent-map'
-import type { HistoryOperation, Observation } from '../../judge/linearizability/history'
-import { checkKeys } from '../../judge/linearizability/linearizability'
+import type { HistoryOperation, Observation } from '../../linearizability/history'
+import { checkKeys } from '../../linearizability/linearizability'
 import { askLines, type Choice, type Exercise, type Random } from './exercise'
 
 /** A call on x, which is 0 at first. One put writes 1 and one writes 2, so each value has one source. */

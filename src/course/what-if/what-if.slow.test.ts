@@ -86,7 +86,7 @@ it.each(watchedChanges.filter(({ right }) => right !== 'nothing'))(
   },
 )
 
-// `workshop/figure-2/changed-lines.slow.test.ts` does this for the changes that are shown as code.
+// `lab/workshop/figure-2/changed-lines.slow.test.ts` does this for the changes that are shown as code.
 describe.each(Object.values(ruleSets))('with %s', (rules) => {
   const inWords = watchedChanges.filter(({ code }) => code.length === 0)
 

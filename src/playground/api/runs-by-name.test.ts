@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 
-import { checkLinearizability } from '../../judge/linearizability/linearizability'
+import { checkLinearizability } from '../../linearizability/linearizability'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { openDebugger } from '../debug/open-debugger'
 import { scenarioLink } from '../sharing/scenario-link'

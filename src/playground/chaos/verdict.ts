@@ -1,4 +1,4 @@
-import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
+import type { AnswerCheck } from '../../linearizability/wrong-answers'
 import type { Audit } from '../../runtime/cluster/cluster'
 import type { ChaosVerdict } from './report'
 

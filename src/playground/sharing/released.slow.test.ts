@@ -2,12 +2,8 @@ import { readFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-import {
-  clientHistoryFrom,
-  foldClients,
-  historyOf,
-} from '../../judge/linearizability/client-history'
-import { checkLinearizability } from '../../judge/linearizability/linearizability'
+import { clientHistoryFrom, foldClients, historyOf } from '../../linearizability/client-history'
+import { checkLinearizability } from '../../linearizability/linearizability'
 import { version } from '../../core/lib/version'
 import { apply } from '../../core/world/apply'
 import { newWorld } from '../../core/world/new-world'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { joinHistories, type HistoryOperation } from '../../judge/linearizability/history'
-import { checkLinearizability } from '../../judge/linearizability/linearizability'
+import { joinHistories, type HistoryOperation } from '../../linearizability/history'
+import { checkLinearizability } from '../../linearizability/linearizability'
 import { emptyMap } from '../../core/lib/persistent-map'
 import { serverId } from '../../core/raft/index'
 import { parseScenario } from '../../runtime/scenario/language/parse'

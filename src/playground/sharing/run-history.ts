@@ -3,8 +3,8 @@ import {
   foldClients,
   historyOf,
   type ClientHistory,
-} from '../../judge/linearizability/client-history'
-import { flatHistory, type HistoryOperation } from '../../judge/linearizability/history'
+} from '../../linearizability/client-history'
+import { flatHistory, type HistoryOperation } from '../../linearizability/history'
 import { newWorld } from '../../core/world/new-world'
 import { replay, type Recorded } from '../../core/world/replay'
 

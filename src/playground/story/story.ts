@@ -1,6 +1,6 @@
 import { count } from '../../core/explain/words'
 import { weakMemoize } from '../../core/lib/memoize'
-import type { WrongAnswer } from '../../judge/linearizability/wrong-answers'
+import type { WrongAnswer } from '../../linearizability/wrong-answers'
 import type { Episode, EpisodeOf, Episodes } from './plot/episodes'
 import { wrongAnswersOf } from './timeline/answers'
 import { lastRealEvent, type Forecast } from './timeline/forecast'

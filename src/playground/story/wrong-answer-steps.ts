@@ -1,5 +1,5 @@
 import { commandId } from '../../core/server/sent-command'
-import type { WrongAnswer } from '../../judge/linearizability/wrong-answers'
+import type { WrongAnswer } from '../../linearizability/wrong-answers'
 import { commandInWords } from './command-words'
 import { isStale } from './facts/causes'
 import { isRead } from './facts/command-kinds'

@@ -1,5 +1,5 @@
-import type { HistoryOperation } from '../../judge/linearizability/history'
-import type { AnswerCheck } from '../../judge/linearizability/wrong-answers'
+import type { HistoryOperation } from '../../linearizability/history'
+import type { AnswerCheck } from '../../linearizability/wrong-answers'
 import { afterMs } from './task-queue'
 
 /** What chaos and `window.raft` need from their page. A cluster in virtual time brings its own. */

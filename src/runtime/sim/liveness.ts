@@ -14,7 +14,7 @@ import {
 } from '../../core/raft/index'
 import type { Server } from '../../core/server/server'
 import type { ServerSlot, World } from '../../core/world/world'
-import { isMoreUpToDate } from '../../judge/traces/trace'
+import { isMoreUpToDate } from '../../core/lib/log-order'
 import { leaderOf, runningServers } from './target'
 
 /**

@@ -1,7 +1,7 @@
 import { movedServer, type FoldedRecord } from '../../core/invariants/checker'
-import { historyOf, type ClientHistory } from '../../judge/linearizability/client-history'
-import { checkLinearizability } from '../../judge/linearizability/linearizability'
-import { describeVerdict } from '../../judge/linearizability/linearizability-words'
+import { historyOf, type ClientHistory } from '../../linearizability/client-history'
+import { checkLinearizability } from '../../linearizability/linearizability'
+import { describeVerdict } from '../../linearizability/linearizability-words'
 import { brokenLocalInvariant } from './local-invariants'
 import type { RunFailure } from './simulation'
 

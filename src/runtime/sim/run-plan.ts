@@ -1,5 +1,5 @@
 import type { FoldedRecord } from '../../core/invariants/checker'
-import { foldClients, newClientHistory } from '../../judge/linearizability/client-history'
+import { foldClients, newClientHistory } from '../../linearizability/client-history'
 import { digest } from '../../core/lib/digest'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { Micros, ServerId } from '../../core/raft/index'

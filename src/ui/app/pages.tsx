@@ -24,8 +24,10 @@ const ExamPage = lazy(async () => (await import('../course/exam/ExamPage')).Exam
 const WholeCourse = lazy(async () => (await import('../course/pages/WholeCourse')).WholeCourse)
 const SolutionPage = lazy(async () => (await import('../course/pages/SolutionPage')).SolutionPage)
 const LessonEditor = lazy(async () => (await import('../course/editor/LessonEditor')).LessonEditor)
-const CheckPage = lazy(async () => (await import('../judge/CheckPage')).CheckPage)
-const WorkshopPage = lazy(async () => (await import('../workshop/WorkshopPage')).WorkshopPage)
+const CheckPage = lazy(async () => (await import('../../lab/ui/judge/CheckPage')).CheckPage)
+const WorkshopPage = lazy(
+  async () => (await import('../../lab/ui/workshop/WorkshopPage')).WorkshopPage,
+)
 const DemosPage = lazy(async () => (await import('./demos/DemosPage')).DemosPage)
 const LinkPage = lazy(async () => (await import('./sharing/LinkPage')).LinkPage)
 

@@ -3,8 +3,8 @@ import {
   windowUntil,
   type ClientWindow,
   type LastWrites,
-} from '../../../judge/linearizability/client-windows'
-import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
+} from '../../../linearizability/client-windows'
+import type { AnswerCheck } from '../../../linearizability/wrong-answers'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 
 /** The windows of one branch's client history, with what their checks have found. */

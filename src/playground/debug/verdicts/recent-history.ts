@@ -3,7 +3,7 @@ import {
   clientHistoryFrom,
   foldClients,
   type ClientHistory,
-} from '../../../judge/linearizability/client-history'
+} from '../../../linearizability/client-history'
 import { afterMs } from '../../../runtime/cluster/task-queue'
 import { at } from '../../../core/lib/persistent-list'
 import { newWorld } from '../../../core/world/new-world'

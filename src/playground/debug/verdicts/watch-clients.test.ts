@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { findWrongAnswers } from '../../../linearizability/wrong-answers'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { serverId } from '../../../core/raft/index'
 import { parseScenario } from '../../../runtime/scenario/language/parse'

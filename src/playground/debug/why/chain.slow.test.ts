@@ -9,13 +9,9 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
 import type { InFlight } from '../../../core/world/world'
 import { plainHeader } from '../../../core/world/testing/header'
-import {
-  clientHistoryFrom,
-  foldClients,
-  requestsOf,
-} from '../../../judge/linearizability/client-history'
-import { flatHistory } from '../../../judge/linearizability/history'
-import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { clientHistoryFrom, foldClients, requestsOf } from '../../../linearizability/client-history'
+import { flatHistory } from '../../../linearizability/history'
+import { findWrongAnswers } from '../../../linearizability/wrong-answers'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'

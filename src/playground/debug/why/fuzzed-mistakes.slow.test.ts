@@ -6,13 +6,9 @@ import { ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-tab
 import { newWorld } from '../../../core/world/new-world'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
-import {
-  clientHistoryFrom,
-  foldClients,
-  requestsOf,
-} from '../../../judge/linearizability/client-history'
-import { flatHistory } from '../../../judge/linearizability/history'
-import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { clientHistoryFrom, foldClients, requestsOf } from '../../../linearizability/client-history'
+import { flatHistory } from '../../../linearizability/history'
+import { findWrongAnswers } from '../../../linearizability/wrong-answers'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { finish } from '../../../runtime/recording/shared-run'
 import { parseScenario } from '../../../runtime/scenario/language/parse'

@@ -5,13 +5,9 @@ import { ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-tab
 import { recordedStep, type RecordedStep } from '../../../core/world/recorded-step'
 import { replayFrom } from '../../../core/world/replay'
 import type { World } from '../../../core/world/world'
-import {
-  clientHistoryFrom,
-  foldClients,
-  requestsOf,
-} from '../../../judge/linearizability/client-history'
-import { flatHistory } from '../../../judge/linearizability/history'
-import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { clientHistoryFrom, foldClients, requestsOf } from '../../../linearizability/client-history'
+import { flatHistory } from '../../../linearizability/history'
+import { findWrongAnswers } from '../../../linearizability/wrong-answers'
 import type { Mistake } from '../debugger'
 import { replayWithout } from '../moves/replay-without'
 

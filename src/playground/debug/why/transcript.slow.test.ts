@@ -1,13 +1,9 @@
 import { expect, it } from 'vitest'
 
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
-import {
-  clientHistoryFrom,
-  foldClients,
-  requestsOf,
-} from '../../../judge/linearizability/client-history'
-import { flatHistory } from '../../../judge/linearizability/history'
-import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { clientHistoryFrom, foldClients, requestsOf } from '../../../linearizability/client-history'
+import { flatHistory } from '../../../linearizability/history'
+import { findWrongAnswers } from '../../../linearizability/wrong-answers'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'

@@ -7,8 +7,8 @@ import {
   operationsOf,
   windowUntil,
   type ClientWindow,
-} from '../../../judge/linearizability/client-windows'
-import { findWrongAnswers, type WrongAnswer } from '../../../judge/linearizability/wrong-answers'
+} from '../../../linearizability/client-windows'
+import { findWrongAnswers, type WrongAnswer } from '../../../linearizability/wrong-answers'
 
 /** What the clients of a run were told, as far as the linearizability check still needs it. Its size is bounded. */
 export interface Answers {

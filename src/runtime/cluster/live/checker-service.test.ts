@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 
-import { historyLimits } from '../../../judge/history-formats/read-history'
+import { historyLimits } from '../../../linearizability/history-formats/read-history'
 import { checkerService } from './checker-service'
 
 const write = (outcome: string) => `0 :invoke :write 1\n0 :${outcome} :write 1\n`

@@ -3,10 +3,10 @@ import {
   checkHistorySize,
   historyLimits,
   readHistory,
-} from '../../../judge/history-formats/read-history'
-import { explainHistory } from '../../../judge/linearizability/explain-history'
-import type { HistoryOperation } from '../../../judge/linearizability/history'
-import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+} from '../../../linearizability/history-formats/read-history'
+import { explainHistory } from '../../../linearizability/explain-history'
+import type { HistoryOperation } from '../../../linearizability/history'
+import { findWrongAnswers } from '../../../linearizability/wrong-answers'
 import { grouped } from '../../../core/explain/words'
 import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { emptyMap } from '../../../core/lib/persistent-map'

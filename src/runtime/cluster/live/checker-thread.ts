@@ -1,8 +1,8 @@
 import { proxy, wrap, type Remote } from 'comlink'
 
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
-import type { History, HistoryOperation } from '../../../judge/linearizability/history'
-import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
+import type { History, HistoryOperation } from '../../../linearizability/history'
+import type { AnswerCheck } from '../../../linearizability/wrong-answers'
 import type { CheckProgress, checkerService } from './checker-service'
 import { createOpenAnswers } from './open-answers'
 import { createCachedEncoder, type CachedJson } from './text-cache'

@@ -1,10 +1,6 @@
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
-import {
-  clientHistoryFrom,
-  foldClients,
-  historyOf,
-} from '../../../judge/linearizability/client-history'
-import { checkLinearizability } from '../../../judge/linearizability/linearizability'
+import { clientHistoryFrom, foldClients, historyOf } from '../../../linearizability/client-history'
+import { checkLinearizability } from '../../../linearizability/linearizability'
 import type { RecordedStep } from '../../cluster/cluster'
 import type { AdminOutcome, AdminRequest, ServerId } from '../../../core/raft/index'
 import type { ClientResponse } from '../../../core/server/messages'

@@ -1,6 +1,6 @@
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
 import type { FoldedRecord } from '../../../core/invariants/checker'
-import { clientHistoryFrom, foldClients } from '../../../judge/linearizability/client-history'
+import { clientHistoryFrom, foldClients } from '../../../linearizability/client-history'
 import { reasonOf } from '../../../core/lib/reason-of'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'

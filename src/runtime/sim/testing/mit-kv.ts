@@ -1,11 +1,7 @@
 import { expect } from 'vitest'
 
-import {
-  foldClients,
-  historyOf,
-  newClientHistory,
-} from '../../../judge/linearizability/client-history'
-import { checkLinearizability } from '../../../judge/linearizability/linearizability'
+import { foldClients, historyOf, newClientHistory } from '../../../linearizability/client-history'
+import { checkLinearizability } from '../../../linearizability/linearizability'
 import { defaultClientOptions, type ClientResult } from '../../../core/client/client'
 import type { Operation } from '../../../core/kv/operation'
 import { createDice, type Dice } from '../../../core/lib/dice'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { sniffLength } from '../../../judge/input-kind'
+import { sniffLength } from '../../../input-kind'
 import { kindOfFile } from './kind-of-file'
 
 const event = '{"ev":"start","node":"n1"}'

@@ -2,7 +2,7 @@ import { fragmentIn } from '../../../route'
 import { readText, readTextStart, withoutFence } from '../../../runtime/adapters/decode-text'
 import { RequestError } from '../../../core/lib/request-error'
 import { linkInPicture } from '../../../playground/sharing/share-run'
-import { kindOfInput, sniffLength, wrongInput } from '../../../judge/input-kind'
+import { kindOfInput, sniffLength, wrongInput } from '../../../input-kind'
 import { reasonOf } from '../../../core/lib/reason-of'
 
 interface FileKind {

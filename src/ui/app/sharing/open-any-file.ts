@@ -15,10 +15,10 @@ export async function openAnyFile(
 ): Promise<void> {
   const { viewStore } = stores
   if (/\.[cm]?js$/iu.test(file.name))
-    return (await import('../../workshop/tasks')).openCodeFile(file, viewStore)
+    return (await import('../../../lab/ui/workshop/tasks')).openCodeFile(file, viewStore)
   const { kind, link } = await (await import('./kind-of-file')).kindOfFile(file)
   if (kind === 'trace' || kind === 'history')
-    return (await import('../../judge/trace-source')).openInCheck(file, viewStore)
+    return (await import('../../../lab/ui/judge/trace-source')).openInCheck(file, viewStore)
   if (link !== undefined) return navigate(viewStore, { page: 'link', kind, link })
   if (kind === 'scenario') {
     await (await import('../../../playground/store/scenario-store')).openScenarioFile(file)

@@ -95,7 +95,7 @@ function offerOfEditor(): PageOffer {
 }
 
 async function offerOfWorkshop({ task, draft }: WorkshopPage): Promise<PageOffer> {
-  const { packShownCode } = await import('../../workshop/shown-code')
+  const { packShownCode } = await import('../../../lab/ui/workshop/shown-code')
   const code = await packShownCode(task, draft)
   if (code === null) return linkTo(workshopPage(), 'the list of tasks, without your code')
   return {

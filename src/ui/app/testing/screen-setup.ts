@@ -8,8 +8,8 @@ import type * as Zustand from 'zustand/vanilla'
 import { createDice } from '../../../core/lib/dice'
 import type * as Compress from '../../../runtime/adapters/compress'
 import type * as TaskQueue from '../../../runtime/cluster/task-queue'
-import type { runInFrame as RunInFrame } from '../../../workshop/sandbox/run-in-frame'
-import type { StartThread } from '../../../workshop/sandbox/watch-job'
+import type { runInFrame as RunInFrame } from '../../../lab/workshop/sandbox/run-in-frame'
+import type { StartThread } from '../../../lab/workshop/sandbox/watch-job'
 import { caughtUp, drawn, holdClock, startClock, threads } from './clock'
 import { moduleStores } from './module-stores'
 
@@ -142,9 +142,9 @@ vi.mock('comlink', async () => {
   return { wrap: () => remote, proxy: (value: unknown) => value }
 })
 
-vi.mock('../../../workshop/sandbox/run-in-frame', async () => {
+vi.mock('../../../lab/workshop/sandbox/run-in-frame', async () => {
   const { Worker } = await import('node:worker_threads')
-  const { watchJob } = await import('../../../workshop/sandbox/watch-job')
+  const { watchJob } = await import('../../../lab/workshop/sandbox/watch-job')
   const post = `const postMessage = (text) => require('node:worker_threads').parentPort.postMessage(text);`
   const startThread: StartThread = (script, onEvent) => {
     const worker = new Worker(post + script, { eval: true })

@@ -1,10 +1,6 @@
 import { courseLesson } from '../../../course/lesson/course-text'
 import { emptyStore } from '../../../core/kv/store'
-import {
-  foldClients,
-  historyOf,
-  newClientHistory,
-} from '../../../judge/linearizability/client-history'
+import { foldClients, historyOf, newClientHistory } from '../../../linearizability/client-history'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'

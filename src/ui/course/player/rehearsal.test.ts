@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
-import { historyOf } from '../../../judge/linearizability/client-history'
-import { explainHistory } from '../../../judge/linearizability/explain-history'
+import { historyOf } from '../../../linearizability/client-history'
+import { explainHistory } from '../../../linearizability/explain-history'
 import { readRecentHistory } from '../../../playground/debug/verdicts/recent-history'
 import { parseLesson } from '../../../course/lesson/lesson'
 import { shownBranch } from '../../../playground/store/debug-store'

@@ -4,8 +4,8 @@ import {
   headlineOf,
   sentenceWithAdvice,
   type ExplainedHistory,
-} from '../../../judge/linearizability/explain-history'
-import { shorten } from '../../../judge/linearizability/linearizability-words'
+} from '../../../linearizability/explain-history'
+import { shorten } from '../../../linearizability/linearizability-words'
 import { Icon } from '../../parts/Icon'
 import { scaledSvg } from '../../parts/text-scale'
 import { useScaledSize } from '../../parts/use-size'

@@ -1,5 +1,5 @@
-import { clientName } from '../../../judge/linearizability/contradiction-words'
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import { clientName } from '../../../linearizability/contradiction-words'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import { chartOf, type Chart } from './history-chart'
 import { drawHistory, labelOf } from './history-drawing'
 import { elementOf } from './element-of'

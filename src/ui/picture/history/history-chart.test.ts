@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { append, emptyList } from '../../../core/lib/persistent-list'
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
-import type { HistoryOperation } from '../../../judge/linearizability/history'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
+import type { HistoryOperation } from '../../../linearizability/history'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { bandsOf, type Band } from './history-bands'
 import { chartOf, defaultFilter, defaultZoom, firstColumn, type Chart } from './history-chart'

@@ -1,6 +1,6 @@
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
-import { initialClient, type HistoryOperation } from '../../../judge/linearizability/history'
-import { returnOf } from '../../../judge/linearizability/value-origin'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
+import { initialClient, type HistoryOperation } from '../../../linearizability/history'
+import { returnOf } from '../../../linearizability/value-origin'
 import type { Band } from './history-bands'
 
 export type HistoryFilter = 'all' | 'contradiction' | `key:${string}`

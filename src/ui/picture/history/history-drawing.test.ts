@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { Operation } from '../../../core/kv/operation'
-import type { Observation } from '../../../judge/linearizability/history'
+import type { Observation } from '../../../linearizability/history'
 import type { Shape } from '../../parts/files/svg-file'
 import type { Bar, Chart } from './history-chart'
 import { drawHistory, legendOf } from './history-drawing'

@@ -1,11 +1,8 @@
 import { expect, it } from 'vitest'
 
 import { plainHeader } from '../../../core/world/testing/header'
-import { readHistory } from '../../../judge/history-formats/read-history'
-import {
-  explainHistory,
-  type ExplainedHistory,
-} from '../../../judge/linearizability/explain-history'
+import { readHistory } from '../../../linearizability/history-formats/read-history'
+import { explainHistory, type ExplainedHistory } from '../../../linearizability/explain-history'
 import type { Recorded } from '../../../core/world/replay'
 import { fileColours } from '../../parts/files/svg-file'
 import { diverged, historySvg, runHistorySvg } from './history-svg'

@@ -1,16 +1,12 @@
-import {
-  clientHistoryFrom,
-  foldClients,
-  historyOf,
-} from '../../../judge/linearizability/client-history'
+import { clientHistoryFrom, foldClients, historyOf } from '../../../linearizability/client-history'
 import {
   describeCalls,
   explainHistory,
   headlineOf,
   sentenceWithAdvice,
   type ExplainedHistory,
-} from '../../../judge/linearizability/explain-history'
-import { flatHistory } from '../../../judge/linearizability/history'
+} from '../../../linearizability/explain-history'
+import { flatHistory } from '../../../linearizability/history'
 import { noPlot } from '../../../playground/story/timeline/plot-versions'
 import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { count } from '../../../core/explain/words'

@@ -1,13 +1,10 @@
 import { useContext, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 
-import { historyOf, historyUntil } from '../../../judge/linearizability/client-history'
-import {
-  explainHistory,
-  type ExplainedHistory,
-} from '../../../judge/linearizability/explain-history'
-import { flatHistory, type HistoryOperation } from '../../../judge/linearizability/history'
-import { kindOf } from '../../../judge/linearizability/kv-model'
+import { historyOf, historyUntil } from '../../../linearizability/client-history'
+import { explainHistory, type ExplainedHistory } from '../../../linearizability/explain-history'
+import { flatHistory, type HistoryOperation } from '../../../linearizability/history'
+import { kindOf } from '../../../linearizability/kv-model'
 import { explainInWorker } from '../../../runtime/cluster/live/checker-thread'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { firstEventOf } from '../../../runtime/recording/shared-run'

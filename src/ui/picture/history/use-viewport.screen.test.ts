@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import { renderHook } from '../testing/render-hook'
 import { useViewport } from './use-viewport'
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import type { Band } from './history-bands'
 import {
   chartOf,

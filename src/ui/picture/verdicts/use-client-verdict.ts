@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { weakMemoize } from '../../../core/lib/memoize'
-import type { WrongAnswer } from '../../../judge/linearizability/wrong-answers'
+import type { WrongAnswer } from '../../../linearizability/wrong-answers'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
 import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
 import { useStores, type Stores } from '../../parts/stores'
