@@ -48,7 +48,7 @@ const onScreen = {
   env: { NODE_ENV: 'production' },
   // The production build with `Profiler`, by which tests count renders.
   alias: { 'react-dom/client': 'react-dom/profiling' },
-  setupFiles: ['src/ui/app/testing/screen-setup.ts'],
+  setupFiles: ['src/ui/app/testing/screen-setup.ts', 'src/lab/ui/testing/screen-setup.ts'],
 }
 /** Only there to catch hangs: a busy machine may need many times as long as an idle one. */
 const patience = {

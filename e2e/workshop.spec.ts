@@ -6,7 +6,6 @@ import { build, runnerImport } from 'vite'
 
 import { root } from '../scripts/install.mjs'
 import { scriptText } from '../scripts/script-text.mjs'
-import type { Exercise } from '../src/lab/workshop/exercises'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
 
@@ -52,6 +51,11 @@ test('a repair goes from its failure to a pass, and code from a link waits for a
   await workshop.press(/^Workshop$/)
   await expect(workshop.main).toContainText(/done\s*A generous voter/)
 })
+
+interface Exercise {
+  readonly name: string
+  readonly code: string
+}
 
 /** Vite loads them, because they import our Raft as text. */
 async function loadExercises(): Promise<readonly Exercise[]> {

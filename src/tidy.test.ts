@@ -58,7 +58,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'ui/controls': sharedUi,
   'ui/playground': sharedUi,
   'ui/course': [...sharedUi, 'ui/playground'],
-  'ui/app': [...products, 'ui', 'lab'],
+  'ui/app': [...products, 'ui'],
   bench: [...products, 'ui'],
   'lab/judge': ['core', 'linearizability'],
   // It judges other people's Rafts, so it must not share code with ours.
@@ -68,9 +68,18 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'lab/workshop': ['core', 'linearizability', 'lab/judge'],
   // Only tests: they play the course's scenarios on the workshop's Raft.
   'lab/workshop/figure-2': [...engine, 'lab/judge', 'lab/workshop'],
+  'lab/ui': [...sharedUi, 'ui/course', 'lab'],
   'lab/ui/judge': [...sharedUi, 'ui/playground', 'lab/judge'],
   'lab/ui/workshop': [...sharedUi, 'ui/playground', 'ui/course', 'lab'],
 }
+
+/** The only files outside `src/lab` that may import it. The tests of Figure 2's claims are inside it. */
+const labUsers = [
+  /^src\/ui\/app\/pages\.tsx$/,
+  /^kit\/cli\//,
+  /^workers\/workshop\.worker\.ts$/,
+  /^scripts\/bench\/(judge|workshop|example-node)\.ts$/,
+]
 
 /** Tests, the contracts that adapters share, and code that only those use. */
 const tests = /\.(test|contract)\.ts$|\/testing\//
@@ -123,6 +132,7 @@ const packages: Readonly<Record<string, RegExp>> = {
 const isTest = (path: string) => tests.test(path)
 const isInFolders = (path: string, folders: readonly string[]) =>
   folders.some((folder) => path.startsWith(`src/${folder}/`))
+const isInLab = (path: string) => isInFolders(path, ['lab'])
 const deterministicFolders = [
   'core',
   'linearizability',
@@ -252,6 +262,10 @@ describe('every file keeps the rules', () => {
 
   it('no two folders import each other', () => {
     expect(foldersInCircles(files)).toEqual([])
+  })
+
+  it('only the table of pages, the command line, and the lab’s own worker and benchmarks import the lab', () => {
+    expect(importingLab([...files, ...filesUnder('scripts')])).toEqual([])
   })
 
   it('documents name files that are there', () => {
@@ -467,6 +481,17 @@ describe('the rules catch what they are for', () => {
     expect(knowingAddresses([{ path: 'src/ui/a.tsx', text }])).toHaveLength(count)
   })
 
+  it.each([
+    ['src/ui/app/App.tsx', "const page = import('../../lab/ui/LabPage')", 1],
+    ['src/ui/app/a.test.ts', "import text from '../../lab/judge/sample.jsonl?raw'", 1],
+    ['src/main.tsx', "import './lab/ui/LabPage'", 1],
+    ['kit/playwright/a.ts', "import type { Job } from '../../src/lab/workshop/protocol'", 1],
+    ['kit/cli/a.ts', "import type { Job } from '../../src/lab/workshop/protocol'", 0],
+    ['src/lab/ui/a.tsx', "import '../workshop/protocol'", 0],
+  ])('in %s, %s is a forbidden import of the lab %i times', (path, text, count) => {
+    expect(importingLab([{ path, text }])).toHaveLength(count)
+  })
+
   it('a second file that knows a platform name is found', () => {
     const files = ['a', 'b'].map((name) => ({
       path: `src/runtime/adapters/${name}.ts`,
@@ -546,6 +571,8 @@ function judgeLayer(path: string, target: string): readonly string[] {
   if (own === null) return ['is in no layer: add its folder to `layers`']
   // Every product writes links and reads files, and the two files that know their forms import no layer.
   if (['src/route', 'src/input-kind'].includes(target) && !own.startsWith('core/')) return []
+  // `importingLab` judges these.
+  if (isInLab(target) && !isInLab(path)) return []
   const allowed = [own, ...(layers[own] ?? [])]
   // Any test may use the lessons as data, and a test of the screen may draw the whole app.
   if (isTest(path)) allowed.push('course')
@@ -554,6 +581,16 @@ function judgeLayer(path: string, target: string): readonly string[] {
   if (isTest(path) && own.startsWith('playground/')) allowed.push('playground')
   if (isInFolders(target, allowed)) return []
   return [`${own} may not import ${layerOf(target) ?? target.replace(/^src\//, '')}`]
+}
+
+/** The files that import the lab and may not. Types, texts and lazy imports count too. */
+function importingLab(files: readonly File[]): readonly string[] {
+  return files
+    .filter(({ path }) => !isInLab(path) && !labUsers.some((user) => user.test(path)))
+    .filter(({ path, text }) =>
+      imports(text).some(({ from }) => isInLab(join(dirname(path), from))),
+    )
+    .map(({ path }) => path)
 }
 
 /** The folders that import each other, directly or through others. Only siblings are compared. */

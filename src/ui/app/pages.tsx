@@ -7,7 +7,7 @@ import { LazyFlow } from '../picture/stage/world/lazy-flow'
 import { Editable } from '../playground/board/Editable'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
-import { openAnyFile } from './sharing/open-any-file'
+import { createFileOpener } from './sharing/open-any-file'
 
 // A new visitor needs none of these before the first click.
 const Screen = lazy(async () => (await import('../playground/screen/Screen')).Screen)
@@ -30,6 +30,19 @@ const WorkshopPage = lazy(
 )
 const DemosPage = lazy(async () => (await import('./demos/DemosPage')).DemosPage)
 const LinkPage = lazy(async () => (await import('./sharing/LinkPage')).LinkPage)
+
+// No other file of the site may import the lab. So the two things that other pages need of it are handed over here.
+export const openAnyFile = createFileOpener({
+  openCode: async (file, view) =>
+    (await import('../../lab/ui/workshop/tasks')).openCodeFile(file, view),
+  openInCheck: async (file, view) =>
+    (await import('../../lab/ui/judge/trace-source')).openInCheck(file, view),
+})
+
+/** The code in the workshop's editor, as the `code` field of a link. Null if the page shows no editor. */
+export async function codeOfPage({ task, draft }: PageNamed<'workshop'>): Promise<string | null> {
+  return (await import('../../lab/ui/workshop/shown-code')).packShownCode(task, draft)
+}
 
 interface LazyPart {
   preload(): Promise<void>

@@ -4,7 +4,7 @@ import { FilePicker } from '../../parts/files/FilePicker'
 import { Section } from '../../parts/Section'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ShareDialog.module.css'
-import { openAnyFile } from './open-any-file'
+import { openAnyFile } from '../pages'
 import { useOpenRun } from '../../playground/sharing/use-open-run'
 
 /** Opens a file that the user picks. Files can also be dropped anywhere on the page. */

@@ -5,7 +5,7 @@ import { useStores } from '../../parts/stores'
 import { useDocumentEvent } from '../../parts/use-document-event'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './OpenRun.module.css'
-import { openAnyFile } from './open-any-file'
+import { openAnyFile } from '../pages'
 import { useOpenRun } from '../../playground/sharing/use-open-run'
 
 /** A verdict on one of the files would be taken for a verdict on all. */

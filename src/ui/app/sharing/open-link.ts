@@ -15,7 +15,7 @@ import {
 } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { showFile, showRun } from '../../playground/sharing/show-run'
-import { openAnyFile } from './open-any-file'
+import { openAnyFile } from '../pages'
 
 /**
  * Makes the run of a link ready, then shows its page. Rejects with a sentence

@@ -5,14 +5,11 @@ import { openLink } from '../../../playground/sharing/read-run-link'
 import { navigate } from '../../../playground/store/navigate'
 import { editScenario } from '../../../playground/store/scenario-store'
 import { parseRoute, type PageName } from '../../../route'
-import { packCode } from '../../../lab/ui/workshop/code-transfer'
-import { tasks } from '../../../lab/ui/workshop/tasks'
 import { controls, openApp, sees, textOf, waitFor } from '../testing/open-app'
 import { all, becomes, one } from '../testing/read-page'
 import { shortLesson } from '../testing/slides'
 
 const sandbox = 'cluster S1 S2 S3\ntimeout S2\nsettle\nput A private=42 @S2\nsettle'
-const [task = expect.fail('there is a task')] = tasks.filter(({ part }) => part === 'write')
 
 /** A run, the fragment of another link, or nothing. */
 type Shared = 'the sandbox' | 'another run' | `#${string}` | 'nothing'
@@ -38,12 +35,7 @@ const pages: Readonly<Record<PageName, readonly Row[]>> = {
   edit: [['Edit a lesson', '#/edit', scenarioLink(shortLesson) as Shared]],
   workshop: [
     ['Write your own Raft', '#/learn/workshop'],
-    ['stored in another browser', `#/learn/workshop/${task.name}/gone`, '#/learn/workshop'],
-    [
-      task.title,
-      `#/learn/workshop/${task.name}`,
-      `#/learn/workshop/${task.name}?code=${await packCode(task.code)}`,
-    ],
+    ['stored in another browser', '#/learn/workshop/election/gone', '#/learn/workshop'],
   ],
   trace: [
     ['Check', '#/check'],

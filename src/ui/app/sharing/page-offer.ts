@@ -13,6 +13,7 @@ import {
 } from '../../../route'
 import { boardLink } from '../../../runtime/board/board-link'
 import { acceptedBoard } from '../../../runtime/board/check-board'
+import { codeOfPage } from '../pages'
 
 /** What Share offers on a page. */
 export type PageOffer =
@@ -94,13 +95,12 @@ function offerOfEditor(): PageOffer {
   }
 }
 
-async function offerOfWorkshop({ task, draft }: WorkshopPage): Promise<PageOffer> {
-  const { packShownCode } = await import('../../../lab/ui/workshop/shown-code')
-  const code = await packShownCode(task, draft)
+async function offerOfWorkshop(page: WorkshopPage): Promise<PageOffer> {
+  const code = await codeOfPage(page)
   if (code === null) return linkTo(workshopPage(), 'the list of tasks, without your code')
   return {
     type: 'link',
-    fragment: formatRoute(workshopPage(task, null, code)),
+    fragment: formatRoute(workshopPage(page.task, null, code)),
     sentence: 'The link contains the code in the editor. The reader runs it to get a result.',
   }
 }

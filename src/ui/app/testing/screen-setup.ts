@@ -8,14 +8,12 @@ import type * as Zustand from 'zustand/vanilla'
 import { createDice } from '../../../core/lib/dice'
 import type * as Compress from '../../../runtime/adapters/compress'
 import type * as TaskQueue from '../../../runtime/cluster/task-queue'
-import type { runInFrame as RunInFrame } from '../../../lab/workshop/sandbox/run-in-frame'
-import type { StartThread } from '../../../lab/workshop/sandbox/watch-job'
-import { caughtUp, drawn, holdClock, startClock, threads } from './clock'
+import { caughtUp, drawn, holdClock, startClock } from './clock'
 import { moduleStores } from './module-stores'
 
 /*
  * Runs before each file of screen tests. It supplies what happy-dom lacks: a layout, popovers, databases and threads.
- * The work of the threads is real, but it is done in this thread, except for a learner's code.
+ * The work of the threads is real, but it is done in this thread.
  */
 
 configure({
@@ -140,28 +138,6 @@ vi.mock('comlink', async () => {
     Object.entries(services).map(([name, service]) => [name, inNextTask(service)]),
   )
   return { wrap: () => remote, proxy: (value: unknown) => value }
-})
-
-vi.mock('../../../lab/workshop/sandbox/run-in-frame', async () => {
-  const { Worker } = await import('node:worker_threads')
-  const { watchJob } = await import('../../../lab/workshop/sandbox/watch-job')
-  const post = `const postMessage = (text) => require('node:worker_threads').parentPort.postMessage(text);`
-  const startThread: StartThread = (script, onEvent) => {
-    const worker = new Worker(post + script, { eval: true })
-      .on('message', (text: string) => onEvent({ type: 'posted', text }))
-      .on('error', (error) => onEvent({ type: 'threw', message: String(error) }))
-    threads.add(worker)
-    return () => {
-      threads.delete(worker)
-      void worker.removeAllListeners('message').terminate()
-    }
-  }
-  // A search of 500 seeds takes seconds, so the first three stand for it.
-  const runInFrame: typeof RunInFrame = (code, job, watcher) => {
-    const { from } = job.seeds
-    return watchJob(startThread, code, { ...job, seeds: { from, to: from + 2 } }, watcher)
-  }
-  return { runInFrame }
 })
 
 vi.mock('zustand/vanilla', async (importOriginal) => {
