@@ -8,7 +8,8 @@ test('traces are judged beside the own cluster', async ({ raft, page, share, vie
   await test.step('the sample trace opens at its verdict, and leaves the cluster alone', async () => {
     await raft.put('x', 'mine')
     const api = await page.evaluateHandle(() => window.raft)
-    await trace.press('Check')
+    await trace.press('Lab')
+    await trace.press(/^Check/)
     await trace.press('Try a sample trace')
     await expect(trace.verdict).toHaveText('Forbidden')
     await expect(trace.line).toHaveValue('44')

@@ -48,7 +48,8 @@ test('a repair goes from its failure to a pass, and code from a link waits for a
   await workshop.runButton.press('Enter')
   await expect(workshop.verdict).toContainText('top-level code does not return')
 
-  await workshop.press(/^Workshop$/)
+  await workshop.press(/^Lab$/)
+  await workshop.press(/^Workshop/)
   await expect(workshop.main).toContainText(/done\s*A generous voter/)
 })
 

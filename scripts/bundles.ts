@@ -47,6 +47,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   figure2Run: ['ui/course/pages/Figure2Run.tsx'],
   wholeCourse: ['ui/course/pages/WholeCourse.tsx'],
   solution: ['ui/course/pages/SolutionPage.tsx'],
+  lab: ['lab/ui/LabPage.tsx'],
   trace: ['lab/ui/judge/CheckPage.tsx'],
   'framed-lesson': [frame, 'ui/app/embed/FramedLesson.tsx'],
   'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', storyMoves, ...link, readLink],

@@ -18,6 +18,7 @@ it.each<[string, Page]>([
   ['#/sandbox', { page: 'sandbox' }],
   ['#/sandbox/', { page: 'sandbox' }],
   ['#/demos', { page: 'demos' }],
+  ['#/lab', { page: 'lab' }],
   ['#/demo/figure-8', { page: 'link', kind: 'demo', link: '#/demo/figure-8' }],
   ['#/debug', debugPage('next')],
   ['#/debug/next', debugPage('next')],

@@ -12,7 +12,7 @@ export { withoutFinalSigns, withWholeEscapes } from './link-white-space'
 export type Route = Page & { readonly isPresenting: boolean }
 
 export type Page =
-  | { readonly page: 'intro' | 'sandbox' | 'lessons' | 'wholeCourse' | 'demos' }
+  | { readonly page: 'intro' | 'sandbox' | 'lessons' | 'wholeCourse' | 'demos' | 'lab' }
   /** Without a `link` it shows the sandbox. With one, it shows that link's run or a “what if” of it. */
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
@@ -85,7 +85,7 @@ export interface TracePage {
   readonly mapping: string | null
 }
 
-/** The last chapter of Learn, in which the learner writes code. Without a task, its list of tasks. */
+/** The workshop, in which the learner writes code. Without a task, its list of tasks. */
 export interface WorkshopPage {
   readonly page: 'workshop'
   readonly task: string | null
@@ -203,6 +203,10 @@ const pages: {
     mode: 'sandbox',
     parse: ({ path }) => (/^demos?$/u.test(path) ? { page: 'demos' } : null),
   },
+  lab: {
+    mode: 'sandbox',
+    parse: ({ path }) => (path === 'lab' ? { page: 'lab' } : null),
+  },
   link: {
     mode: 'debug',
     parse({ fragment, path, query }) {
@@ -280,8 +284,7 @@ export const sections = {
   Learn: '#/learn',
   Demos: '#/demos',
   Sandbox: '#/sandbox',
-  Workshop: '#/learn/workshop',
-  Check: '#/check',
+  Lab: '#/lab',
 } as const
 
 export type Section = keyof typeof sections
@@ -291,10 +294,10 @@ export function sectionOf(route: Page): Section | null {
   switch (route.page) {
     case 'intro':
       return null
+    case 'lab':
     case 'workshop':
-      return 'Workshop'
     case 'trace':
-      return 'Check'
+      return 'Lab'
     case 'demos':
       return 'Demos'
     case 'debug':
@@ -399,6 +402,8 @@ export function formatRoute(route: Page): string {
       return '#/learn'
     case 'demos':
       return sections.Demos
+    case 'lab':
+      return sections.Lab
     case 'wholeCourse':
       return '#/learn/all'
     case 'figure2':
@@ -420,7 +425,7 @@ export function formatRoute(route: Page): string {
       if (route.file !== null) fields.set('file', route.file)
       if (route.mapping !== null) fields.set('mapping', route.mapping)
       const query = fields.toString()
-      if (route.id === null && query === '') return sections.Check
+      if (route.id === null && query === '') return '#/check'
       return `#/trace${route.id === null ? '' : `/${route.id}`}${query === '' ? '' : `?${query}`}`
     }
     case 'workshop': {

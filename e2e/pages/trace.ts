@@ -28,7 +28,7 @@ export class TracePage {
   }
 
   /** Presses a button or follows a link. */
-  async press(name: string): Promise<void> {
+  async press(name: string | RegExp): Promise<void> {
     const named = { name, exact: true }
     await this.page.getByRole('button', named).or(this.page.getByRole('link', named)).press('Enter')
   }

@@ -15,8 +15,8 @@ describe('an address opens its page', () => {
       'Figure 8: when is a write done? – Learn',
     ],
     ['#/learn/test-5', 'The final test', 'Test 5 – Learn'],
-    ['#/learn/workshop/fix', 'Repair 1: Nobody wins', 'Repair 1: Nobody wins – Workshop'],
-    ['#/trace/sample', 'n1 votes for n3 in term 2, after voting for n2', 'sample.jsonl – Check'],
+    ['#/learn/workshop/fix', 'Repair 1: Nobody wins', 'Repair 1: Nobody wins – Lab'],
+    ['#/trace/sample', 'n1 votes for n3 in term 2, after voting for n2', 'sample.jsonl – Lab'],
     ['#/edit', 'Edit a lesson', 'Edit a lesson – Learn'],
   ])('%s shows “%s” under the title “%s”', async (address, text, title) => {
     await openApp(address)

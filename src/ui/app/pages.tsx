@@ -24,6 +24,7 @@ const ExamPage = lazy(async () => (await import('../course/exam/ExamPage')).Exam
 const WholeCourse = lazy(async () => (await import('../course/pages/WholeCourse')).WholeCourse)
 const SolutionPage = lazy(async () => (await import('../course/pages/SolutionPage')).SolutionPage)
 const LessonEditor = lazy(async () => (await import('../course/editor/LessonEditor')).LessonEditor)
+const LabPage = lazy(async () => (await import('../../lab/ui/LabPage')).LabPage)
 const CheckPage = lazy(async () => (await import('../../lab/ui/judge/CheckPage')).CheckPage)
 const WorkshopPage = lazy(
   async () => (await import('../../lab/ui/workshop/WorkshopPage')).WorkshopPage,
@@ -129,6 +130,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
     part: SolutionPage,
     draw: ({ fragment }) => <SolutionPage key={fragment} link={fragment} />,
   },
+  lab: { part: LabPage, draw: () => <LabPage /> },
   workshop: {
     part: WorkshopPage,
     draw: (route) => <WorkshopPage route={route} />,

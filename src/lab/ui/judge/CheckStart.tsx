@@ -2,6 +2,7 @@ import { grouped } from '../../../core/explain/words'
 import { pageLimits } from '../../judge/trace-run/read-trace'
 import { formatRoute, tracePage } from '../../../route'
 import { useAsync } from '../../../ui/parts/use-async'
+import { usePageTitle } from '../../../ui/parts/use-page-title'
 import styles from './Trace.module.css'
 import { pastedFile, storedTraces } from './trace-source'
 
@@ -21,6 +22,7 @@ interface CheckStartProps extends InputProps {
 
 /** The first page of Check: what a trace and a history are, a sample of each, and the ways to bring one's own. */
 export function CheckStart({ problem, ...input }: CheckStartProps) {
+  usePageTitle('Check')
   return (
     <main className={styles.start}>
       <div className={styles.prose}>

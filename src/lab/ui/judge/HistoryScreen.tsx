@@ -8,7 +8,7 @@ import {
 import type { CheckProgress } from '../../../runtime/cluster/live/checker-service'
 import { explainFileInWorker } from '../../../runtime/cluster/live/checker-thread'
 import { reasonOf } from '../../../core/lib/reason-of'
-import { sections } from '../../../route'
+import { formatRoute, tracePage } from '../../../route'
 import { useAsync } from '../../../ui/parts/use-async'
 import { useSpoken } from '../../../ui/parts/use-spoken'
 import { HistoryPanel } from '../../../ui/picture/history/HistoryPanel'
@@ -42,7 +42,7 @@ export function HistoryScreen({ file, onUnreadable }: HistoryScreenProps) {
         <label>
           {progress.activity}… <progress max={100} value={progress.percent} />
         </label>
-        <a className="btn" href={sections.Check}>
+        <a className="btn" href={formatRoute(tracePage())}>
           Cancel
         </a>
       </div>

@@ -5,6 +5,7 @@ import { formatRoute, workshopPage, type WorkshopPage as WorkshopRoute } from '.
 import { Card, ListPage, ListSection, useDone } from '../../../ui/course/pages/CourseList'
 import courseStyles from '../../../ui/course/pages/CourseList.module.css'
 import { useAsync } from '../../../ui/parts/use-async'
+import { usePageTitle } from '../../../ui/parts/use-page-title'
 import { problemText } from '../../../ui/parts/use-request'
 import { TaskPage } from './TaskPage'
 import styles from './Workshop.module.css'
@@ -14,7 +15,7 @@ import { runStore } from './runs'
 import { isServed, loadServedFailure } from './served-failure'
 import { addressOf, drafts, parts, progressName, tasks, type Task } from './tasks'
 
-/** The last chapter of Learn: the list of its tasks, or one of them. */
+/** The workshop: the list of its tasks, or one of them. */
 export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
   const done = useDone()
   useFailureAfterReload(route)
@@ -63,6 +64,7 @@ function Forward({ task, code }: { readonly task: Task; readonly code: string | 
 
 /** The children say why the list is shown instead of what the address names. */
 function TaskList({ children }: { readonly children: ReactNode }) {
+  usePageTitle('Workshop')
   return (
     <ListPage>
       {children && (

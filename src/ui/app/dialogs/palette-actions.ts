@@ -115,6 +115,7 @@ function onAnyPage(offers: readonly NamedOffer[]): readonly NamedOffer[] {
 /** Pages and settings that are links or boxes elsewhere, so that the table has no action for them. */
 const searchOnly = {
   demos: goes('Demos', { page: 'demos' }),
+  lab: goes('Lab', { page: 'lab' }),
   workshop: goes('Workshop: write your own Raft', workshopPage()),
   check: goes('Check a trace or a history', tracePage()),
   sampleTrace: goes('Check: the sample trace', tracePage('sample')),

@@ -152,7 +152,7 @@ describe('the first page', () => {
     const { app, before } = await openWithLeader()
     await app.press('Crash the leader')
     await sees('The leader has crashed')
-    await app.press('Check')
+    await app.press('Lab')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
 

@@ -33,6 +33,7 @@ const pages: Readonly<Record<PageName, readonly Row[]>> = {
   solution: [['solution', '#/learn/solution?x=1']],
   exam: [['The final test', '#/learn/test-b5/end', '#/learn/test-b5']],
   edit: [['Edit a lesson', '#/edit', scenarioLink(shortLesson) as Shared]],
+  lab: [['Two tools', '#/lab']],
   workshop: [
     ['Write your own Raft', '#/learn/workshop'],
     ['stored in another browser', '#/learn/workshop/election/gone', '#/learn/workshop'],

@@ -51,6 +51,7 @@ const offers: { readonly [Name in PageName]: Offering<Name> } = {
   solution: (page) => linkTo(page, 'this solution'),
   exam: offerOfExam,
   edit: offerOfEditor,
+  lab: (page) => linkTo(page, 'the lab'),
   workshop: offerOfWorkshop,
   trace: offerOfCheck,
   link: () => ({ type: 'nothing', sentence: 'No run is open, so there is nothing to share.' }),
@@ -115,6 +116,6 @@ function offerOfCheck(page: TracePage): PageOffer {
   return {
     type: 'nothing',
     sentence:
-      'What you checked is only in your browser, so no link can open it. Send the file or the text that you pasted. The reader drops or pastes it under Check.',
+      'What you checked is only in your browser, so no link can open it. Send the file or the text that you pasted. The reader drops or pastes it under Check, in the lab.',
   }
 }

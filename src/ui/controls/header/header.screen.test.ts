@@ -15,17 +15,18 @@ describe('the header', () => {
     ['#/learn/figure-8', ['Learn'], ['Present']],
     ['#/learn/test-5', ['Learn'], ['Present']],
     ['#/edit', ['Learn'], []],
-    ['#/learn/workshop', ['Workshop'], []],
-    ['#/workshop', ['Workshop'], []],
+    ['#/lab', ['Lab'], []],
+    ['#/learn/workshop', ['Lab'], []],
+    ['#/workshop', ['Lab'], []],
     ['#/demos', ['Demos'], []],
-    ['#/check', ['Check'], []],
-    ['#/trace', ['Check'], []],
-    ['#/trace/sample', ['Check'], []],
+    ['#/check', ['Lab'], []],
+    ['#/trace', ['Lab'], []],
+    ['#/trace/sample', ['Lab'], []],
   ])('on %s marks %j and offers %j', async (address, section, offered) => {
     await openApp(address)
     await one('main')
     expect(all('header')).toHaveLength(1)
-    expect(textsOf('header nav a')).toEqual(['Learn', 'Demos', 'Sandbox', 'Workshop', 'Check'])
+    expect(textsOf('header nav a')).toEqual(['Learn', 'Demos', 'Sandbox', 'Lab'])
     expect([textsOf(marked), textsOf(buttons)]).toEqual([section, offered])
     // The verdict is about the user's cluster.
     await seesTexts(
@@ -38,11 +39,10 @@ describe('the header', () => {
     const { press } = await openApp('#/check')
     const header = await one('header')
     for (const [name, address] of [
-      ['Workshop', '#/learn/workshop'],
       ['Learn', '#/learn'],
       ['Demos', '#/demos'],
       ['Sandbox', '#/sandbox'],
-      ['Check', '#/check'],
+      ['Lab', '#/lab'],
     ] as const) {
       await press(name, header)
       await arrivesAt(address)
@@ -59,7 +59,7 @@ describe('the header', () => {
   it('has its buttons in the menu on a phone', async () => {
     await openApp('#/sandbox', { isPhone: true })
     await one('#menu fieldset')
-    expect(textsOf('header nav a')).toHaveLength(5)
+    expect(textsOf('header nav a')).toHaveLength(4)
     expect(textsOf(buttons)).toEqual([])
     expect(textsOf('#menu > button').slice(0, 2)).toEqual(['Present', 'Share, save and open…'])
   })

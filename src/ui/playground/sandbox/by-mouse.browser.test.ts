@@ -59,7 +59,7 @@ async function backTo({ raft }: OpenedSite, words: RegExp): Promise<number> {
 }
 
 describe('the main actions', () => {
-  it('are in view among at most 29 controls', async () => {
+  it('are in view among at most 28 controls', async () => {
     const site = await openWithLeader()
     const tools = page.getByRole('group', { name: 'Tools' })
     await isWhole(() => all('#command-line'))
@@ -67,7 +67,7 @@ describe('the main actions', () => {
       await expect.element(tools.getByRole('button', { name })).toBeInViewport({ ratio: 1 })
     const controls = visibleControls()
     expect(controls).toContain('Send')
-    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(29)
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(28)
 
     await button('Send').click()
     await runFor(site, 400)
