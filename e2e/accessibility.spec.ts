@@ -40,7 +40,8 @@ sizes.forEach(({ name, viewport }) =>
       test.use({ visitor: 'new' })
 
       test('axe finds nothing in light and dark', async ({ raft, view }) => {
-        await raft.openWithLeader()
+        await raft.visit('./?speed=0.3')
+        await expect(view.crashLeader).toBeEnabled()
         expect(await view.axeInLightAndDark()).toEqual([])
       })
     })

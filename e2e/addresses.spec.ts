@@ -8,7 +8,7 @@ test.describe('a new visitor', () => {
 
   test('goes back and forward through all places', async ({ raft, view, scenario }) => {
     const { page } = raft
-    await raft.open({ speed: 0.3 })
+    await raft.visit('./?speed=0.3')
     await view.pageLink('Learn').click()
     await expect(page).toHaveURL(/#\/learn$/)
     await view.pageLink('Sandbox').click()
@@ -27,7 +27,7 @@ test.describe('a new visitor', () => {
       await expect(page).toHaveURL(before)
     }
     await view.crashLeader.click()
-    await raft.until(({ servers }) => servers.some(({ role }) => role === 'down'))
+    await expect(view.crashed).toHaveCount(1)
     await view.pageLink('Open the sandbox').click()
     await expect(page).toHaveURL(/#\/sandbox$/)
     await page.goBack()

@@ -94,13 +94,10 @@ test.describe('to a new visitor', () => {
     view,
   }) => {
     await raft.visit('./?speed=0.3')
-    await raft.ready()
     await expect(view.crashLeader).toBeEnabled()
-    // While a visitor reads, the page's client opens its session.
-    await raft.until(({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 2))
-    const { id, lastIndex } = await raft.untilLeader()
+    const [id = ''] = /S\d/u.exec(await view.heading.innerText()) ?? []
     await view.crashLeader.press('Enter')
-    await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex })
+    await expect(view.server(id)).toHaveAttribute('data-role', 'down')
     await expect(view.heading).toHaveText(/^The others elected S\d\. It is the new leader\.$/)
     await expect(view.leaders).toHaveCount(1)
     await expect(view.button('Raft in 15 minutes')).toBeFocused()
@@ -119,14 +116,44 @@ test.describe('to a new visitor', () => {
   })
 
   test('a double click on the first button crashes one server', async ({ raft, view }) => {
-    await raft.open({ speed: 0.3 })
+    await raft.visit('./?speed=0.3')
     await view.crashLeader.dblclick()
     await expect(view.heading).toContainText('the new leader')
-    expect((await raft.state()).servers.filter(({ role }) => role === 'down')).toHaveLength(1)
+    await expect(view.crashed).toHaveCount(1)
     await view.pageLink('Open the sandbox').click()
     await expect(view.commandLine).toBeVisible()
     const { servers } = await raft.untilConverged()
     expect(servers.map(({ values }) => values)).toEqual(Array<unknown>(5).fill({}))
+  })
+
+  test('the first page starts no sandbox, leaves no database, and hands its threads on', async ({
+    raft,
+    view,
+  }) => {
+    const { page } = raft
+    const serverDatabases = async () => {
+      const names = await page.evaluate(async () =>
+        (await indexedDB.databases()).map(({ name }) => name ?? ''),
+      )
+      return names.filter((name) => /\/S\d$/u.test(name)).toSorted()
+    }
+    const ofSandbox = [1, 2, 3, 4, 5].map((number) => `raft/main/S${number}`)
+    await raft.visit('./?speed=0.3')
+    await expect(view.crashLeader).toBeEnabled()
+    const beforeReload = await serverDatabases()
+    expect(beforeReload).toHaveLength(5)
+    await page.reload()
+    await expect(view.crashLeader).toBeEnabled()
+    await expect.poll(serverDatabases).toHaveLength(5)
+    const others = [...beforeReload, ...ofSandbox]
+    expect((await serverDatabases()).filter((name) => others.includes(name))).toEqual([])
+
+    const threads = page.workers().filter((worker) => /server|recorder/u.test(worker.url()))
+    expect(threads).toHaveLength(6)
+    await view.pageLink('Open the sandbox').click()
+    await raft.ready()
+    await expect.poll(serverDatabases).toEqual(ofSandbox)
+    expect(threads.filter((thread) => page.workers().includes(thread))).toHaveLength(6)
   })
 })
 

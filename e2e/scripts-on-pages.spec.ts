@@ -113,6 +113,48 @@ for (const [page, lastLine, result] of [
     )
   })
 
+test.describe('on the first page', () => {
+  test.use({ visitor: 'new' })
+
+  test('a script of the manual opens the sandbox, where its write outlasts the first page and a reload', async ({
+    raft,
+    view,
+  }) => {
+    const { page } = raft
+    const [, example] =
+      /```js\n(.+?)```/su.exec(readFileSync('docs/reference/window-raft.md', 'utf8')) ?? []
+    await page.goto('./')
+    await raft.untilApi()
+    await expect(view.crashLeader).toBeVisible()
+    const started = await page.evaluate(async () => {
+      await window.raft.ready()
+      return window.raft.state().servers.filter(({ isUp }) => isUp).length
+    })
+    expect(started).toBe(5)
+    await expect(page).toHaveURL(/#\/sandbox$/u)
+    await page.evaluate(`(async () => {${example}})()`)
+
+    await page.goBack()
+    await view.crashLeader.click()
+    await expect(view.heading).toContainText('the new leader')
+    await page.reload()
+    await raft.untilApi()
+    await expect(view.crashLeader).toBeVisible()
+    expect(await raft.get('x')).toMatchObject({ reply: { value: '1' } })
+    expect((await raft.state()).servers.filter(({ isUp }) => isUp)).toHaveLength(4)
+  })
+
+  test('a request by HTTP opens the sandbox, and acts on it', async ({ raft }) => {
+    const { page } = raft
+    await raft.visit(`./?speed=${speed}`)
+    await raft.untilApi()
+    const http = new Http(page)
+    await expect.poll(() => http.fetch('PUT kv/x', '1')).toBe('201')
+    await expect(page).toHaveURL(/#\/sandbox$/u)
+    expect(await raft.get('x')).toMatchObject({ reply: { value: '1' } })
+  })
+})
+
 /** Opens the sandbox, and leaves it running with one write. */
 async function startInSandbox(raft: RaftPage): Promise<Http> {
   await raft.visit(`./?speed=${speed}&greeting=off#/sandbox`)

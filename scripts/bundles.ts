@@ -18,7 +18,7 @@ const frame = 'ui/app/embed/open-embed.tsx'
 
 /** The lazy files of `src` that the commonest addresses need at once. The built files are cut to fit them. */
 const commonPages = {
-  intro: ['ui/app/first-run/use-first-run.ts', 'ui/controls/header/MenuItems.tsx'],
+  intro: ['ui/controls/header/MenuItems.tsx'],
   lesson: ['ui/course/lesson/LessonPage.tsx'],
   lessons: ['ui/course/pages/LearnPage.tsx'],
   sandbox,

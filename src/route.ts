@@ -324,7 +324,7 @@ export function linkOf(page: Page): string | null {
 
 /** Whether a page has a run of its own. All other pages leave the sandbox's as it is. */
 export function hasOwnRun(page: Page): boolean {
-  return page.page === 'link' || page.page === 'lesson' || linkOf(page) !== null
+  return ['intro', 'link', 'lesson'].includes(page.page) || linkOf(page) !== null
 }
 
 /** Whether a page shows a demo as it was recorded. */

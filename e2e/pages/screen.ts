@@ -5,6 +5,7 @@ import { expect, type Locator, type Page, type Route } from '@playwright/test'
 export class Screen {
   readonly servers: Locator
   readonly leaders: Locator
+  readonly crashed: Locator
   /** The state of the cluster in words, for screen readers. */
   readonly headline: Locator
   /** What screen readers are told. */
@@ -40,6 +41,7 @@ export class Screen {
     this.stage = stage
     this.servers = stage.getByRole('button', { name: /^S\d, / })
     this.leaders = stage.locator('button[data-server][data-role="leader"]')
+    this.crashed = stage.locator('button[data-server][data-role="down"]')
     this.headline = page.getByTestId('headline')
     this.announced = page.getByRole('status')
     this.commandLine = page.getByRole('textbox', { name: /^Command, for example/ })

@@ -43,5 +43,6 @@ function clusterName({ searchParams }: URL): string {
 /** Whether an address is that of a demo, a lesson or a link, whose run takes the place of the test's cluster. */
 function bringsRun({ hash }: URL): boolean {
   const page = parseRoute(hash)
-  return page !== null && hasOwnRun(page)
+  // On the first page, the kit's next call returns to the test's cluster.
+  return page !== null && page.page !== 'intro' && hasOwnRun(page)
 }

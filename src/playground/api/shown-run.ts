@@ -1,14 +1,19 @@
 // A tab has the sandbox, and at most one page with a run of its own: a demo, a lesson or a link. `window.raft` is one
 // object for the life of the tab, and each of its calls goes to the run that is on the screen.
+//
+// The first page is the exception. A script that opens the site's bare address means the sandbox, and must not lose its
+// writes with the first page's run. So any call there opens the sandbox. That includes calls that only read, because a
+// script acts on what it has read: it looks for the leader, and then crashes that server.
 import { weakMemoize } from '../../core/lib/memoize'
 import { pagePorts } from '../../runtime/cluster/page-ports'
 import { follow, shownRunStore, type Run, type Runs } from '../store/shown-run-store'
+import { untilStarted } from '../store/until'
 import { createUntil, isAnyServerUp } from './until'
 import { createRaftApi, type RaftApi } from './window-raft'
 
 export interface ShownRun {
   readonly raft: RaftApi
-  /** Calls the function with the run. It waits only for a sandbox that is being reopened, so calls keep their order. */
+  /** Calls the function with the run. It waits only for a sandbox that is being opened, so calls keep their order. */
   readonly call: <T>(act: (run: Run) => Promise<T>) => Promise<T>
 }
 
@@ -19,8 +24,11 @@ export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun
     createRaftApi(cluster, clusterStore, pagePorts),
   )
   const shown = () => apiOf(store.getState())
-  const call: ShownRun['call'] = (act) =>
-    runs.reopening()?.then(() => act(store.getState())) ?? act(store.getState())
+  const { leaveFirstPage, opening } = sandboxOpener(runs)
+  const call: ShownRun['call'] = (act) => {
+    leaveFirstPage()
+    return opening()?.then(() => act(store.getState())) ?? act(store.getState())
+  }
 
   /** The functions of one part of the interface, each of which calls that of the shown run. */
   function forwarded<Part extends object>(partOf: (api: RaftApi) => Part): Part {
@@ -72,7 +80,33 @@ export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun
       rename: (branch, name) => shown().debug.rename(branch, name),
     },
   }
-  return { raft: withCheck(unchecked, checkPage), call }
+  const raft = withCheck(unchecked, () => {
+    checkPage()
+    leaveFirstPage()
+  })
+  return { raft, call }
+}
+
+interface SandboxOpener {
+  /** Opens the sandbox if the first page is shown. */
+  readonly leaveFirstPage: () => void
+  /** Null unless the sandbox is shown and is not ready for calls yet. */
+  readonly opening: () => Promise<void> | null
+}
+
+function sandboxOpener(runs: Runs): SandboxOpener {
+  let starting: Promise<void> | null = null
+  async function start(): Promise<void> {
+    await runs.showSandbox()
+    await untilStarted(runs.onScreen().clusterStore)
+    starting = null
+  }
+  return {
+    leaveFirstPage() {
+      if (runs.isFirstPage()) starting = start()
+    },
+    opening: () => starting ?? runs.reopening(),
+  }
 }
 
 /** The same functions, also those of its parts, but each one calls `check` first. */

@@ -152,7 +152,7 @@ function newTape(first: World, former: Tape | null): Tape {
   return { first, earlier: null, parts, whole: null, last: first, isRead: false, former }
 }
 
-/** The speed that the own cluster last had. Chaos and the first page set others, which the user has not chosen. */
+/** The speed that the own cluster last had. Chaos sets another, which the user has not chosen. */
 function followOwnSpeed(cluster: Debugger): () => number | undefined {
   let latest: number | undefined
   function note(ran: number | undefined): void {

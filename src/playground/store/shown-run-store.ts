@@ -7,8 +7,10 @@ export type Run = Pick<Stores, 'cluster' | 'clusterStore'>
 
 /** The runs of a tab. */
 export interface Runs {
-  /** The run that is on the screen. On a page without one, that is the sandbox. */
+  /** The run that is on the screen. On a page without one, and on the first page, that is the sandbox. */
   onScreen(): Run
+  /** Whether the first page is shown. Its run is only for the visitor to look at. */
+  isFirstPage(): boolean
   /** Calls the listener when that may have changed, and when the sandbox has been reopened. */
   subscribe(listener: () => void): () => void
   /** Closes the page at once, and resolves when the sandbox has been reopened. */

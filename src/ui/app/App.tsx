@@ -1,11 +1,10 @@
-import { use, useState } from 'react'
+import { use } from 'react'
 import { useStore } from 'zustand'
 
 import { hasOwnRun, isLinked, sectionOf, type Page } from '../../route'
-import type { FirstRun } from './first-run/use-first-run'
 import { WaitingPage } from './first-run/WaitingPage'
 import { Region, lazy } from '../parts/Region'
-import { ReopeningContext, StoresContext, useStores } from '../parts/stores'
+import { ReopeningContext, useStores } from '../parts/stores'
 import styles from './App.module.css'
 import { Header } from '../controls/header/Header'
 import { useSectionTitle } from '../parts/use-page-title'
@@ -16,25 +15,18 @@ import { Overlays } from './Overlays'
 import { viewOf } from './pages'
 import { OpenRun } from './sharing/OpenRun'
 
-const FirstRunProgress = lazy(
-  async () => (await import('./first-run/use-first-run')).FirstRunProgress,
-)
 // Lazy, so that the first frame in the HTML has no alert: a lesson's still would make way for it.
 const Notices = lazy(async () => (await import('./Notices')).Notices)
 
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
-  const stores = useStores()
-  const { viewStore, place } = stores
+  const { viewStore, place } = useStores()
   const isReopening = use(ReopeningContext)
   // Read at once, so that the next key goes to the new page.
   const route = useStore(viewStore, (state) => state.route)
   const view = viewOf(route.page)
   const isPresenting = route.isPresenting && view.canPresent === true
   const isWaiting = isReopening && view.hasCluster === true && !hasOwnRun(route)
-  const landings = useLandings(route.page === 'intro')
-  const [firstPage] = useState(route.page)
-  const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
   useTheme()
   useSectionTitle(sectionOf(route))
   return (
@@ -60,23 +52,9 @@ export function App() {
           area="main"
           loading={<Loading page={route} />}
         >
-          {isWaiting ? (
-            <p className={styles.loading}>Opening your run…</p>
-          ) : (
-            view.draw(route, firstRun)
-          )}
+          {isWaiting ? <p className={styles.loading}>Opening your run…</p> : view.draw(route)}
         </Region>
       </div>
-      {landings > 0 && !isReopening && (
-        <Region key={landings} name="The first page">
-          <StoresContext value={place?.sandbox() ?? stores}>
-            <FirstRunProgress
-              isFirstPage={firstPage === 'intro' && landings === 1}
-              onChange={setFirstRun}
-            />
-          </StoresContext>
-        </Region>
-      )}
       <Announcer />
       <Region name="Opening files">
         <OpenRun />
@@ -93,11 +71,4 @@ export function Loading({ page }: { readonly page: Page }) {
   const isOfLink = page.page === 'lesson' ? isLinked(page.name) : hasOwnRun(page)
   if (isOfLink) return <WaitingPage />
   return viewOf(page.page).key !== 'panels' && <p className={styles.loading}>Loading…</p>
-}
-
-/** How often the visitor has come to the first page. It begins anew each time. */
-function useLandings(isLanding: boolean): number {
-  const [last, setLast] = useState({ isLanding, count: Number(isLanding) })
-  if (last.isLanding !== isLanding) setLast({ isLanding, count: last.count + Number(isLanding) })
-  return last.count
 }

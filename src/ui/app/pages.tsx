@@ -6,7 +6,6 @@ import { lazy } from '../parts/Region'
 import { LazyFlow } from '../picture/stage/world/lazy-flow'
 import { Editable } from '../playground/board/Editable'
 import { FirstRunPage } from './first-run/FirstRunPage'
-import type { FirstRun } from './first-run/use-first-run'
 import { createFileOpener } from './sharing/open-any-file'
 
 // A new visitor needs none of these before the first click.
@@ -65,7 +64,7 @@ export interface PageView<Name extends PageName> {
   readonly hidesNotices?: true
   /** Pages with the same key keep their state when the user moves between them. It is the page's name by default. */
   readonly key?: string
-  readonly draw: (route: PageNamed<Name>, firstRun: FirstRun | null) => ReactNode
+  readonly draw: (route: PageNamed<Name>) => ReactNode
 }
 
 /** Someone who comes to use the sandbox can drag its servers from the first frame on. */
@@ -89,8 +88,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   intro: {
     part: null,
     next: [CourseLessonPage, screenWithFlow],
-    needsOwnCluster: true,
-    draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
+    draw: () => <FirstRunPage />,
   },
   sandbox: panels,
   debug: panels,

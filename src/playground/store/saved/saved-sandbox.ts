@@ -74,9 +74,7 @@ export async function openSavedSandbox(
   if (isReopened) saveLastRuns(cluster, lastRuns, current, () => actedIn, signal)
 
   async function followUser(): Promise<void> {
-    const { own, live, branches } = cluster.state()
-    // What a visitor tries on the first page stays in its copy.
-    if (branches.some(({ id, isWatched }) => id === live && isWatched === true)) return
+    const { own, live } = cluster.state()
     actedIn = live
     if (live !== own) await cluster.makeOwn()
   }

@@ -36,6 +36,10 @@ export interface Threads {
   /** From now on, starts this server's threads in another way; null: on this page again. */
   move(id: ServerId, start: (() => Thread<ServerWorker>) | null): void
   keep<Name extends ThreadName>(name: Name, thread: ThreadOf<Name>): void
+  /** Whether no run has taken a thread yet. */
+  isUnused(): boolean
+  /** Lets `other` keep all threads that are kept here. */
+  giveTo(other: Threads): void
   /** Ends all threads that are kept. */
   end(): void
 }
@@ -43,6 +47,7 @@ export interface Threads {
 export function createThreads(): Threads {
   const kept = new Map<ThreadName, ThreadOf<ThreadName>>()
   const moved = new Map<ThreadName, () => Thread<ServerWorker>>()
+  let isUnused = true
 
   function discard(name: ThreadName): void {
     const thread = kept.get(name)
@@ -62,6 +67,7 @@ export function createThreads(): Threads {
     take(name) {
       const thread = kept.get(name) ?? moved.get(name)?.() ?? start(name)
       kept.delete(name)
+      isUnused = false
       return thread as ThreadOf<typeof name>
     },
     move(id, startElsewhere) {
@@ -72,6 +78,11 @@ export function createThreads(): Threads {
     keep(name, thread) {
       discard(name)
       kept.set(name, thread)
+    },
+    isUnused: () => isUnused,
+    giveTo(other) {
+      for (const [name, thread] of kept) other.keep(name, thread)
+      kept.clear()
     },
     end: () => kept.forEach((_, name) => discard(name)),
   }

@@ -141,7 +141,8 @@ export function temporaryDisks(own: LiveDisks, first: StoredCluster): LiveDisks 
     formers: () => [],
     deleteFormer: () => Promise.resolve(),
     remove,
-    sweep: () => Promise.resolve(),
+    // A visitor may reload such a page many times, and never start the own cluster.
+    sweep: own.sweep,
     makeRoomFor: () => Promise.resolve(),
     close: () => void remove([...announced]).catch(ignoreStorageError),
   }

@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { count } from '../../../core/explain/words'
+import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
 import { takeOverLesson } from '../../../playground/store/what-if'
 import { branchSubjectOf } from '../../actions/debugger-actions'
@@ -13,8 +14,9 @@ import { usePerform } from '../../actions/use-perform'
 import { dialogOf, type FormProps } from '../../parts/Dialog'
 import { keyOf } from '../../parts/pressed-key'
 import { scrollIntoView } from '../../parts/roving'
-import { useStores } from '../../parts/stores'
+import { useStores, type Place } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { problemText } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ActionPalette.module.css'
 import { filterActions, paletteActions, type NamedOffer } from './palette-actions'
@@ -45,6 +47,8 @@ function Search({ onClose }: FormProps) {
     // The action is about the servers that the lesson shows.
     if (page === 'lesson')
       return run(() => takeOverLesson(stores, 'story').then(() => perform(action)))
+    if (page === 'intro' && stores.place !== undefined)
+      return void performInSandbox(stores.place, action)
     navigate(viewStore, { page: 'sandbox' })
     perform(action)
   }
@@ -94,7 +98,11 @@ function useAllActions(): readonly NamedOffer[] {
   useFrameStore(stores.clusterStore, (state) => state.world, 500)
   const debug = useFrameStore(stores.debugStore, (state) => state, 500)
   const branches = listedBranches(debug).map(({ id }) => branchSubjectOf(debug, id))
-  return paletteActions({ ...keyStateOf(stores), ...useToolSubject() }, debug.breakpoints, branches)
+  const state = { ...keyStateOf(stores), ...useToolSubject() }
+  // The chosen action goes to the sandbox, whose servers and branches are not those of the first page.
+  if (stores.viewStore.getState().route.page === 'intro')
+    return paletteActions({ ...state, world: null }, [])
+  return paletteActions(state, debug.breakpoints, branches)
 }
 
 interface MatchesProps {
@@ -126,4 +134,15 @@ function Matches({ id, found, place, onChoose }: MatchesProps) {
       ))}
     </ul>
   )
+}
+
+/** The first page's run ends when the page is left, so the action and its failure must go to the sandbox's stores. */
+async function performInSandbox(place: Place, { requests, run }: NamedOffer): Promise<void> {
+  const sandbox = place.sandbox()
+  await place.showSandbox()
+  try {
+    await Promise.all([...requests.map((each) => sandbox.cluster.request(each)), run?.(sandbox)])
+  } catch (error) {
+    addNotice(sandbox.clusterStore, problemText(error))
+  }
 }

@@ -7,20 +7,20 @@ import { useSpoken } from '../../parts/use-spoken'
 import { HeroStage } from '../../picture/stage/world/HeroStage'
 import { headlineAt } from './first-run-words'
 import styles from './FirstRunPage.module.css'
-import type { FirstRun } from './use-first-run'
+import { useFirstRun, type FirstRun } from './use-first-run'
 
 const firstLesson = { name: 'in-15-minutes', title: 'Raft in 15 minutes' } as const
 
 interface FirstRunProps {
-  /** Null while it loads. */
-  readonly firstRun: FirstRun | null
+  readonly firstRun: FirstRun
 }
 
 /**
- * The first page that a new visitor sees: a running cluster where the sandbox has it, one sentence, and a button that
+ * The first page that a new visitor sees: five servers of its own, where the sandbox has its ring, one sentence, and a button that
  * crashes the leader. Once the others have a new one, the button leads to the first lesson.
  */
-export function FirstRunPage({ firstRun }: FirstRunProps) {
+export function FirstRunPage() {
+  const firstRun = useFirstRun()
   return (
     <main className={styles.page}>
       <div className={styles.stage}>
@@ -34,13 +34,13 @@ export function FirstRunPage({ firstRun }: FirstRunProps) {
         <Ways firstRun={firstRun} />
       </div>
       <div className={styles.dock} data-dock />
-      <Foot firstRun={firstRun} />
+      <Foot />
     </main>
   )
 }
 
 function Headline({ firstRun }: FirstRunProps) {
-  const { crashed = null, canCrash = false } = firstRun ?? {}
+  const { crashed, canCrash } = firstRun
   const { first, second, isNews } = useFrameStore(useStores().clusterStore, ({ world }) =>
     headlineAt(world, { crashed, canCrash }),
   )
@@ -55,11 +55,10 @@ function Headline({ firstRun }: FirstRunProps) {
 /** Both steps have the same button, and it is never `disabled`, so that it keeps the keyboard's focus. */
 function Ways({ firstRun }: FirstRunProps) {
   const openLesson = useOpenLesson()
-  const isReplaced = firstRun?.state === 'replaced'
-  const canCrash = firstRun?.canCrash === true
+  const { isReplaced, canCrash, crashLeader } = firstRun
   function onClick(): void {
     if (isReplaced) openLesson(firstLesson.name)
-    else if (canCrash) firstRun.send({ type: 'crash' })
+    else crashLeader()
   }
   return (
     <>
@@ -82,12 +81,10 @@ function Ways({ firstRun }: FirstRunProps) {
   )
 }
 
-function Foot({ firstRun }: FirstRunProps) {
-  // The first record tells the speed. At the crash, time is paused for a moment while the cluster is copied.
+function Foot() {
+  // The first record tells the speed.
   const perMille = useFrameStore(useStores().clusterStore, ({ world }) =>
-    world === null || world.count === 0 || firstRun?.state === 'crashed'
-      ? firstPerMille
-      : world.perMille,
+    world === null || world.count === 0 ? firstPerMille : world.perMille,
   )
   const part = perMille === 1000 ? '' : `${speed(perMille).replace('×', '')} of `
   const atSpeed = perMille === 0 ? '' : `, at ${part}real speed`

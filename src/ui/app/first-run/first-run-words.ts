@@ -1,5 +1,5 @@
 import type { ServerId } from '../../../core/raft/index'
-import { leaderOf, serversOf } from '../../../core/world/queries'
+import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 
 interface Visit {
@@ -24,12 +24,7 @@ export function headlineAt(world: World | null, { crashed, canCrash }: Visit): H
     return leader === null
       ? { first: 'The leader has crashed.', second: 'The others will replace it…', isNews: true }
       : { first: `The others elected ${leader}.`, second: 'It is the new leader.', isNews: true }
-  // A returning visitor's cluster may have another size.
-  const [subject, keep, elect] =
-    world === null || serversOf(world).length === 5
-      ? ['Five servers', 'keep', 'elect']
-      : ['Your cluster', 'keeps', 'elects']
-  if (leader === null) return { first: subject, second: `${elect} a leader…`, isNews: false }
+  if (leader === null) return { first: 'Five servers', second: 'elect a leader…', isNews: false }
   const second = canCrash ? `${leader} leads. Crash it.` : `${leader} leads.`
-  return { first: `${subject} ${keep} one log.`, second, isNews: false }
+  return { first: 'Five servers keep one log.', second, isNews: false }
 }

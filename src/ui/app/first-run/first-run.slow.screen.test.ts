@@ -1,23 +1,23 @@
 import { createElement } from 'react'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
-import { lastIndex, serverId } from '../../../core/raft/index'
-import { leaderOf, logOf } from '../../../core/world/queries'
-import type { Request } from '../../../core/world/request'
+import { serverId } from '../../../core/raft/index'
+import { worldHash } from '../../../core/world/hash'
+import { leaderOf } from '../../../core/world/queries'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
+import { followShownRun } from '../../../playground/api/shown-run'
+import type { RaftApi } from '../../../playground/api/window-raft'
 import { navigate } from '../../../playground/store/navigate'
 import { debugPage, lessonPage, parseRoute, type Page } from '../../../route'
 import { Loading } from '../App'
 import { drawn } from '../testing/clock'
 import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
-import { all, arrivesAt, find } from '../testing/read-page'
+import { all, arrivesAt, find, one } from '../testing/read-page'
 import { openSlides } from '../testing/slides'
+import { follow, reload, visit } from '../testing/visits'
 import { isGreeted, showFirstFrame } from './first-frame'
 import { firstFrameHtml } from './first-frame-html'
-
-const speedOf = (app: OpenedApp) =>
-  app.requests.findLast((request) => request.type === 'setSpeed')?.speed
 
 /** Lets the paused servers run event by event, until the condition holds. */
 async function runUntil(app: OpenedApp, isThere: () => boolean): Promise<void> {
@@ -35,16 +35,16 @@ function roleOf(app: OpenedApp, id: string) {
 const worldOf = ({ clusterStore }: OpenedApp) => clusterStore.getState().world as World
 
 /** What the first page must leave as it was. */
-function summaryOf(app: OpenedApp) {
-  const { servers, clients, links } = worldOf(app)
-  const { live, own } = app.cluster.state()
-  return {
-    isOwn: live === own,
-    servers: Object.values(servers).map((slot) => [slot.status, lastIndex(logOf(slot))]),
-    waiting: Object.values(clients).flatMap(({ pending }) => pending),
-    cuts: links.cuts,
-  }
+function sandboxOf({ places }: OpenedApp) {
+  const { cluster, clusterStore } = places.sandbox
+  const { live, own, branches } = cluster.state()
+  const hash = worldHash(clusterStore.getState().world as World)
+  return { live, own, hash, branches: branches.map(({ id, length }) => ({ id, length })) }
 }
+
+const isSandboxShown = (app: OpenedApp) => app.cluster === app.places.sandbox.cluster
+const downIn = (app: OpenedApp) =>
+  Object.values(worldOf(app).servers).flatMap(({ id, status }) => (status === 'down' ? [id] : []))
 
 const timeOut = (app: OpenedApp, id: string) =>
   app.cluster.request({ type: 'timeout', server: serverId(id), timer: 'election' })
@@ -54,14 +54,13 @@ async function elect(app: OpenedApp, id: string): Promise<void> {
   await runUntil(app, () => roleOf(app, id) === 'leader')
 }
 
-/** Opens the first page over the visitor's own cluster, and waits for the new servers. */
+/** Goes to the first page from a sandbox in which S4 leads and S5 is down. On the first page, S1 leads. */
 async function openWithLeader() {
   const app = await openSlides('#/sandbox')
   await app.cluster.request({ type: 'crash', server: serverId('S5'), fault: null })
   await elect(app, 'S4')
-  const before = summaryOf(app)
+  const before = sandboxOf(app)
   navigate(app.viewStore, { page: 'intro' })
-  await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
   await elect(app, 'S1')
   await sees('Five servers keep one log. S1 leads. Crash it.')
   return { app, before }
@@ -97,7 +96,7 @@ describe('the first page', () => {
     await arrivesAt('#/learn/in-15-minutes')
     await waitFor(() => find('[data-testid=lesson-text]:not(:empty)'))
     navigate(app.viewStore, { page: 'sandbox' })
-    await waitFor(() => expect(summaryOf(app)).toEqual(before))
+    expect([isSandboxShown(app), sandboxOf(app)]).toEqual([true, before])
   })
 
   it.each([
@@ -107,66 +106,73 @@ describe('the first page', () => {
   ])('leaves the visitor’s cluster as it was when it is left %s', async (_, parts) => {
     const { app, before } = await openWithLeader()
     for (const part of parts) await part(app)
+    expect([location.hash, sandboxOf(app)]).toEqual(['#/intro', before])
     await app.press('Open the sandbox')
     await arrivesAt('#/sandbox')
-    await waitFor(() => expect(summaryOf(app)).toEqual(before))
-    expect(speedOf(app)).toBe(0.05)
-  })
-
-  it.each<[string, Request]>([
-    ['check quorum', { type: 'setOptions', options: { checkQuorum: true } }],
-    ['a crashed server', { type: 'crash', server: serverId('S5'), fault: null }],
-  ])('works at the bare address over a cluster with %s', async (_, change) => {
-    const app = await openSlides('', { view: { route: { page: 'intro', isPresenting: false } } })
-    await elect(app, 'S4')
-    await app.cluster.request(change)
-    await sees('S4 leads. Crash it.')
-    const before = summaryOf(app)
-    expect(before.isOwn).toBe(true)
-    await app.press('Crash the leader')
-    await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
-    await timeOut(app, 'S1')
-    await runUntil(app, () => ['leader', undefined].includes(roleOf(app, 'S1')))
-    await sees('The leader has crashed')
-    await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
-    await replaceLeader(app)
-    await app.press('Open the sandbox')
-    await waitFor(() => expect(summaryOf(app)).toEqual(before))
-  })
-
-  it('stays for a visitor who comes back while it still returns to the own cluster', async () => {
-    const { app } = await openWithLeader()
-    let finish = (): void => {}
-    const returning = vi.spyOn(app.cluster, 'backToOwn')
-    returning.mockReturnValueOnce(new Promise((resolve) => (finish = resolve)))
-    await app.press('Open the sandbox')
-    await waitFor(() => expect(returning).toHaveBeenCalled())
-    navigate(app.viewStore, { page: 'intro' })
-    await sees('Crash the leader')
-    finish()
-    await drawn()
-    expect(app.viewStore.getState().route.page).toBe('intro')
+    expect([isSandboxShown(app), sandboxOf(app)]).toEqual([true, before])
   })
 
   it('leaves the visitor’s cluster as it was when it is left by the header', async () => {
     const { app, before } = await openWithLeader()
-    await app.press('Crash the leader')
-    await sees('The leader has crashed')
-    await app.press('Lab')
-    await waitFor(() => expect(summaryOf(app)).toEqual(before))
+    await crashLeader(app)
+    await app.press('Learn')
+    await arrivesAt('#/learn')
+    expect([isSandboxShown(app), sandboxOf(app)]).toEqual([true, before])
   })
 
-  it.each(['', '?greeting=off', '?speed=0'])(
-    'leaves a script that opens %s#/intro with its own cluster',
-    async (query) => {
-      const { cluster, requests } = await openSlides(`${query}#/intro`, { header: plainHeader })
-      await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
-      await cluster.runUntil({ type: 'role', server: serverId('S1'), role: 'leader' })
-      await sees('Your cluster keeps one log. S1 leads. Crash it.')
-      expect(cluster.state().branches).toHaveLength(1)
-      expect(requests).not.toContainEqual({ type: 'play' })
+  it('has five servers of its own at the bare address, whatever the sandbox has', async () => {
+    const view = { route: { page: 'intro', isPresenting: false } } as const
+    const app = await openSlides('', { view, header: plainHeader })
+    const before = sandboxOf(app)
+    await elect(app, 'S4')
+    await sees('Five servers keep one log. S4 leads. Crash it.')
+    await crashLeader(app)
+    expect([downIn(app), location.hash, sandboxOf(app)]).toEqual([['S4'], '', before])
+  })
+
+  it('begins anew for a visitor who comes back', async () => {
+    const { app } = await openWithLeader()
+    await crashLeader(app)
+    await replaceLeader(app)
+    await app.press('Open the sandbox')
+    await arrivesAt('#/sandbox')
+    navigate(app.viewStore, { page: 'intro' })
+    await elect(app, 'S3')
+    await sees('S3 leads. Crash it.')
+    expect([downIn(app), textOf(darkButton())]).toEqual([[], 'Crash the leader'])
+  })
+
+  it('goes on leading to the lesson if the new leader is lost', async () => {
+    const { app } = await openWithLeader()
+    await crashLeader(app)
+    await replaceLeader(app)
+    const server = leaderOf(worldOf(app)) ?? expect.fail('no leader')
+    await app.cluster.request({ type: 'crash', server, fault: null })
+    await sees('The others will replace it…')
+    expect([textOf(darkButton()), isWaiting()]).toEqual(['Raft in 15 minutes', false])
+  })
+
+  it.each(['New cluster…', 'Settings…', 'HTTP console…'])(
+    'opens “%s” over the sandbox',
+    async (item) => {
+      const { app } = await openWithLeader()
+      await app.press(item)
+      await arrivesAt('#/sandbox')
+      await waitFor(() => find('dialog[open]'))
+      expect(isSandboxShown(app)).toBe(true)
     },
   )
+
+  it('carries out an action of the search in the sandbox, and offers none on its own servers', async () => {
+    const { app } = await openWithLeader()
+    app.viewStore.setState({ dialog: 'commands' })
+    await one('dialog[open] [role=option]')
+    expect(controls(/^Crash S\d/u, find('dialog[open]'))).toEqual([])
+    const { length } = sandboxOf(app).branches[0] ?? expect.fail('no branch')
+    await app.press(/^Next step/u, find('dialog[open]'))
+    await arrivesAt('#/sandbox')
+    await waitFor(() => expect(sandboxOf(app).branches[0]?.length).toBeGreaterThan(length))
+  })
 
   it.each([
     ['Raft in 15 minutes', '#/learn/in-15-minutes'],
@@ -174,13 +180,55 @@ describe('the first page', () => {
   ])('has nothing to crash before an election, and offers “%s”', async (way, address) => {
     const app = await openSlides('#/sandbox')
     navigate(app.viewStore, { page: 'intro' })
-    await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
     await app.cluster.caughtUp()
     await drawn()
     await sees('Five servers elect')
     expect(isWaiting()).toBe(true)
     await app.press(way)
     await arrivesAt(address)
+  })
+})
+
+describe('a script on the first page', () => {
+  it.each<[string, (raft: RaftApi) => unknown]>([
+    ['ready', (raft) => raft.ready()],
+    ['state', (raft) => raft.state()],
+    ['until', (raft) => raft.until(() => true)],
+    ['debug.state', (raft) => raft.debug.state()],
+  ])(
+    'opens the sandbox with %s(), so it reads the servers that it will act on',
+    async (_, call) => {
+      const { app } = await openWithLeader()
+      const { raft } = followShownRun(app.places)
+      expect(isSandboxShown(app)).toBe(false)
+      await call(raft)
+      expect(isSandboxShown(app)).toBe(true)
+      expect(raft.state().servers.find(({ role }) => role === 'leader')?.id).toBe('S4')
+      await arrivesAt('#/sandbox')
+    },
+  )
+
+  it('acts on the sandbox, in the order of its calls', async () => {
+    const { app } = await openWithLeader()
+    const { raft } = followShownRun(app.places)
+    await Promise.all([raft.crash('S2'), raft.restart('S2'), raft.crash('S3')])
+    expect([isSandboxShown(app), downIn(app)]).toEqual([true, ['S3', 'S5']])
+  })
+
+  it('gets the sandbox for a request by HTTP', async () => {
+    const { app } = await openWithLeader()
+    const asked = await followShownRun(app.places).call(async ({ cluster }) => cluster)
+    expect(asked).toBe(app.places.sandbox.cluster)
+    await arrivesAt('#/sandbox')
+  })
+
+  it('waits until the sandbox is as the last visit left it', async () => {
+    const first = await visit()
+    await first.cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
+    await follow(first, '#/intro')
+    const app = await reload(first)
+    const { servers } = await followShownRun(app.places).raft.until(() => true)
+    expect(servers.map(({ isUp }) => isUp)).toEqual([true, false, true])
   })
 })
 

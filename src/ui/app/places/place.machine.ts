@@ -35,6 +35,7 @@ export const placeMachine = setup({
   guards: {
     isReopened: ({ context }) => context.isReopened,
     isSandbox: ({ event }) => event.type === 'page' && !hasOwnRun(event.page),
+    isFirstPage: ({ event }) => pageOf(event)?.page === 'intro',
     isLink: ({ event }) => pageOf(event)?.page === 'link',
     isLesson: ({ event }) => pageOf(event)?.page === 'lesson',
     isSame: ({ context, event }) => nameOf(pageOf(event)) === context.name,
@@ -45,6 +46,7 @@ export const placeMachine = setup({
     showSandbox: () => undefined,
     /** The branch in which the user has acted gets the disks. */
     followUser: () => undefined,
+    openFirstPage: () => undefined,
     openPage: () => undefined,
     closePage: () => undefined,
     /** Gives the live branch an address, which leads to the next `page` event. */
@@ -61,6 +63,7 @@ export const placeMachine = setup({
     reopened: { actions: assign({ isReopened: true }) },
     page: [
       { guard: 'isSandbox', target: '.sandbox' },
+      { guard: 'isFirstPage', target: '.firstPage' },
       { guard: 'isLink', target: '.page.opening' },
       { guard: 'isLesson', target: '.page.lesson' },
     ],
@@ -75,6 +78,12 @@ export const placeMachine = setup({
         reopening: { always: { guard: 'isReopened', target: 'shown' } },
         shown: {},
       },
+    },
+    /** Its servers run from the start. What the visitor does to them gets no address, and is never stored. */
+    firstPage: {
+      entry: 'openFirstPage',
+      exit: 'closePage',
+      on: { page: { guard: 'isFirstPage' } },
     },
     page: {
       entry: ['noteName', 'openPage'],

@@ -42,7 +42,7 @@ const offers: { readonly [Name in PageName]: Offering<Name> } = {
     fragment: formatRoute(page),
     sentence: 'The link opens this step of the lesson, without your answers and moves.',
   }),
-  intro: (page) => linkTo(page, 'the first page, with the reader’s own cluster'),
+  intro: (page) => linkTo(page, 'the first page'),
   lessons: (page) => linkTo(page, 'the list of lessons, without your progress'),
   demos: (page) => linkTo(page, 'the list of demos'),
   wholeCourse: (page) => linkTo(page, 'the whole course on one page'),

@@ -146,17 +146,17 @@ describe('the sandbox’s database stays as it was', () => {
     expect(await stored()).toEqual({ ...before, recordings })
   })
 
-  it('after the introduction, even if the visitor acts in it', async () => {
+  it('after the first page, even if the visitor acts in it', async () => {
     const app = await visit()
     await app.cluster.request(crash)
     const { own } = app.cluster.state()
     await follow(app, '#/intro')
-    await becomes(() => app.cluster.state().live === own, false)
+    expect(app.cluster).not.toBe(app.places.sandbox.cluster)
     await app.cluster.request(crash)
     const { names, recordings } = await stored()
     expect([names, Object.keys(recordings)]).toEqual([[], ['last runs']])
     expect(JSON.parse(recordings['last runs'] ?? '')).toMatchObject([{ id: own, isOwn: true }])
-    expect(app.cluster.state().own).toBe(own)
+    expect(app.places.sandbox.cluster.state().own).toBe(own)
   })
 })
 

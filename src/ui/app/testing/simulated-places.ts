@@ -27,6 +27,7 @@ export function simulatedPlaces(cluster: Cluster, options: SimulatedPlacesOption
   const places = openPlaces({
     cluster,
     openBeside,
+    startBeside: openFirstPageCluster,
     endBeside: () => {},
     name,
     openSaved: (sandbox) =>
@@ -56,6 +57,12 @@ export function openPageCluster(): Cluster {
       return { type: 'accepted' }
     },
   }
+}
+
+/** Five new servers, whose time is paused. */
+function openFirstPageCluster(): Cluster {
+  const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+  return openSimulatedCluster({ ...emptyHeader, run: newRunName(), servers })
 }
 
 /** Adds the stores of whichever run is shown to an object. They are looked up at each use, so don't spread the result. */
