@@ -105,7 +105,7 @@ function sandboxOpener(runs: Runs): SandboxOpener {
     leaveFirstPage() {
       if (runs.isFirstPage()) starting = start()
     },
-    opening: () => starting ?? runs.reopening(),
+    opening: () => starting ?? runs.reopening() ?? runs.resuming(),
   }
 }
 

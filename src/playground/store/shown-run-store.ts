@@ -13,10 +13,12 @@ export interface Runs {
   isFirstPage(): boolean
   /** Calls the listener when that may have changed, and when the sandbox has been reopened. */
   subscribe(listener: () => void): () => void
-  /** Closes the page at once, and resolves when the sandbox has been reopened. */
+  /** Closes the page at once, and resolves when the sandbox has been reopened and resumed. */
   showSandbox(): Promise<void>
   /** Null unless the sandbox is shown and is still being reopened. */
   reopening(): Promise<void> | null
+  /** Null unless the user has just come back to the sandbox, and its time may not run yet. */
+  resuming(): Promise<void> | null
 }
 
 export function shownRunStore(runs: Runs): StoreApi<Run> {

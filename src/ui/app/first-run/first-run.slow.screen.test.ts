@@ -215,6 +215,20 @@ describe('a script on the first page', () => {
     expect([isSandboxShown(app), downIn(app)]).toEqual([true, ['S3', 'S5']])
   })
 
+  it('waits until the time of a suspended sandbox runs again', async () => {
+    const { app } = await openWithLeader()
+    let resume = (): void => {}
+    const resuming = new Promise<void>((resolve) => (resume = resolve))
+    vi.spyOn(app.places.sandbox.cluster, 'unsuspend').mockReturnValue(resuming)
+    const { raft } = followShownRun(app.places)
+    const crashed = raft.crash('S2')
+    await drawn()
+    expect(downIn(app)).toEqual(['S5'])
+    resume()
+    await crashed
+    expect(downIn(app)).toEqual(['S2', 'S5'])
+  })
+
   it('gets the sandbox for a request by HTTP', async () => {
     const { app } = await openWithLeader()
     const asked = await followShownRun(app.places).call(async ({ cluster }) => cluster)
