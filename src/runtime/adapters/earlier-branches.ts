@@ -32,6 +32,11 @@ function summaryOf({ summary, at }: BranchRecord): BranchSummary {
   return summary ?? { beginning: { type: 'stored', at }, acts: [], hasEarlierActs: false }
 }
 
+/** Whether the user gave the own branch the name that releases up to 0.5.0 had in local storage. */
+export function wasOwnNamed(name: string): boolean {
+  return !/^(main|(fork|run|opened) \d+)( \(\d+\))?$/u.test(name)
+}
+
 const generatedName =
   /^(main|continued|(before|after) reload|(fork|run|opened|chaos) \d+|entry \d+ lost)( \(\d+\))?$/u
 

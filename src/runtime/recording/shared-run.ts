@@ -82,11 +82,6 @@ export function readName(value: unknown, most = maxNameLength): string | null {
   return name === '' ? null : name
 }
 
-/** Whether the user gave this name. Other branches have a numbered one. */
-export function isGiven(name: string): boolean {
-  return !/^(main|(fork|run|opened) \d+)( \(\d+\))?$/.test(name)
-}
-
 /** The last event of a branch beside a run. */
 export function lastOf({ parting, records }: Pick<BesideBranch, 'parting' | 'records'>): number {
   return parting + records.length

@@ -1,5 +1,6 @@
 import type { BranchName, KeptBranch } from '../../../runtime/adapters/branch-record'
-import { isGiven, readName } from '../../../runtime/recording/shared-run'
+import { wasOwnNamed } from '../../../runtime/adapters/earlier-branches'
+import { readName } from '../../../runtime/recording/shared-run'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { saveWork } from '../../../runtime/storage/work-writer'
@@ -52,7 +53,7 @@ async function storyOf(
 /** Releases up to 0.5.0 had the name in local storage, and 0.5.0 also in the last run. */
 function earlierName(cluster: string, run: LeftRun | undefined): Omit<BranchName, 'id'> | null {
   const name = readName(openStored(storageKeys.branchName).read(cluster)) ?? run?.name
-  return name === undefined ? null : { name, isNamed: run?.isNamed ?? isGiven(name) }
+  return name === undefined ? null : { name, isNamed: run?.isNamed ?? wasOwnNamed(name) }
 }
 
 /**

@@ -18,7 +18,12 @@ import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { CompareView } from '../../playground/compare/CompareView'
 import { LinkTitle } from '../../playground/sharing/LinkTitle'
-import { scenarioShown, shownNow, type Shown } from '../../playground/sharing/shared-from'
+import {
+  scenarioShown,
+  sharedFrom,
+  shownNow,
+  type Shown,
+} from '../../playground/sharing/shared-from'
 import { replaceGlobal, savedBy } from '../testing/browser-outputs'
 import { openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
 import {
@@ -280,6 +285,18 @@ describe('the link of a run', () => {
     const other = await openLink(alone)
     await waitFor(() => expect(other.viewStore.getState().route.page).toBe('debug'))
     expect([shownNow(other)?.name, other.viewStore.getState().stage]).toEqual(['rough', 'ring'])
+    // The reader passes the run on under the name that it came with.
+    expect((await sharedFrom(other, shownNow(other) as Shown, 'branch')).name).toBe('rough')
+  })
+
+  it.each([
+    { name: 'fork 7', isNamed: true, shared: 'fork 7' },
+    { name: 'main 2', isNamed: false, shared: null },
+  ])('has the name “$name” only if the user has given it', async ({ shared, ...label }) => {
+    const app = await openSharing()
+    app.cluster.label(app.cluster.state().live, label)
+    const { name } = await sharedFrom(app, shownNow(app) as Shown, 'branch')
+    expect(name).toBe(shared)
   })
 
   it('keeps the numbered names of compared branches, and shows each at its end', async () => {

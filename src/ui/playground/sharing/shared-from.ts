@@ -1,4 +1,4 @@
-import { firstEventOf, isGiven, type SharedRun } from '../../../runtime/recording/shared-run'
+import { firstEventOf, type SharedRun } from '../../../runtime/recording/shared-run'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { rolesOf, sharedPair, type Roles } from '../../../playground/sharing/shared-pair'
 import { recordingOfRange, type StepRange } from '../../../playground/sharing/step-range'
@@ -18,6 +18,8 @@ export type Extent = 'moment' | 'branch' | 'both' | StepRange
 export interface Shown {
   readonly branch: string
   readonly name: string
+  /** Whether the user has given the name, or the run came with it. The page's own names mean nothing to a reader. */
+  readonly sharesName: boolean
   readonly header: RunHeader
   readonly world: World
   /** The number of the branch's last event. */
@@ -37,7 +39,7 @@ export function shownNow({ debugStore, clusterStore, viewStore }: Stores): Shown
   const state = debugStore.getState()
   const world = state.moment?.world ?? clusterStore.getState().world
   if (world === null) return null
-  const { id, name, header, length } = shownBranch(state)
+  const { id, name, isNamed, origin, header, length } = shownBranch(state)
   const { stage, compared: chosen } = viewStore.getState()
   const pair = stage === 'compare' ? comparedPair(state, chosen) : null
   const nameOf = (branch: string) => state.branches.find((each) => each.id === branch)?.name ?? ''
@@ -48,7 +50,16 @@ export function shownNow({ debugStore, clusterStore, viewStore }: Stores): Shown
           names: [nameOf(pair.a), nameOf(pair.b)] as const,
           roles: rolesOf(state.branches, { ...pair, shown: id, event: world.count }),
         }
-  return { branch: id, name, header, world, length: Math.max(length, world.count), compared }
+  const sharesName = isNamed || origin === 'opened'
+  return {
+    branch: id,
+    name,
+    sharesName,
+    header,
+    world,
+    length: Math.max(length, world.count),
+    compared,
+  }
 }
 
 /** What is shared unless the user chooses something else. */
@@ -87,7 +98,7 @@ export async function sharedFrom(
   extent: Extent,
   onProgress?: (done: number) => void,
 ): Promise<SharedRun> {
-  const { branch, world, name } = shown
+  const { branch, world, name, sharesName } = shown
   const { selection, stage } = viewStore.getState()
   const { breakpoints } = debugStore.getState()
   const view = { selection, stage, breakpoints }
@@ -101,7 +112,7 @@ export async function sharedFrom(
   const recorded = await (typeof extent === 'object'
     ? recordingOfRange(cluster, branch, extent, onProgress)
     : cluster.recording(lastEventOf(shown, extent), branch))
-  const alone = { name: isGiven(name) ? name : null, beside: null }
+  const alone = { name: sharesName ? name : null, beside: null }
   const moment = momentOf(shown, extent)
   if (moment === world.count)
     return { ...recorded, ...alone, ...view, moment, hash: worldHash(world) }
