@@ -10,7 +10,7 @@ const screenParts = [
   'ui/playground/debugger/RuleBand.tsx',
   'ui/playground/debugger/StopBand.tsx',
 ]
-const sandbox = [...screenParts, 'ui/picture/stage/world/Flow.tsx']
+const sandbox = [...screenParts, 'ui/playground/stage/Flow.tsx']
 const link = ['ui/app/sharing/LinkPage.tsx', 'playground/debug/branches/open-branches.ts']
 const readLink = 'playground/sharing/read-run-link.ts'
 const readFile = 'playground/sharing/share-run.ts'
@@ -37,7 +37,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   file: [...commonPages.run, readFile],
   opened: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
   whatIf: [...commonPages.run, talk, 'ui/app/sharing/open-saved-page.ts'],
-  scenario: [...link, 'ui/app/sharing/open-scenario.ts', 'ui/picture/stage/world/StepMarks.tsx'],
+  scenario: [...link, 'ui/app/sharing/open-scenario.ts', 'ui/playground/scene/StepMarks.tsx'],
   chaos: [...sandbox, ...link, 'ui/playground/chaos/start-chaos.ts'],
   board: [...sandbox, ...link, 'ui/app/sharing/open-board.ts'],
   demos: ['ui/app/demos/DemosPage.tsx'],

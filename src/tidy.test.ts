@@ -54,7 +54,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'playground/api': [...engine, 'playground'],
   'ui/parts': products,
   'ui/actions': [...products, 'ui/parts'],
-  'ui/picture': [...products, 'ui/parts', 'ui/actions'],
+  'ui/picture': [...engine, 'course', 'playground/story', 'ui/parts'],
   'ui/controls': sharedUi,
   'ui/playground': sharedUi,
   'ui/course': [...sharedUi, 'ui/playground'],
@@ -266,6 +266,10 @@ describe('every file keeps the rules', () => {
 
   it('only the table of pages, the command line, and the lab’s own worker and benchmarks import the lab', () => {
     expect(importingLab([...files, ...filesUnder('scripts')])).toEqual([])
+  })
+
+  it('the picture imports no store, debugger or action, not even through another file', () => {
+    expect(storesReachedByPicture(files)).toEqual([])
   })
 
   it('documents name files that are there', () => {
@@ -492,6 +496,17 @@ describe('the rules catch what they are for', () => {
     expect(importingLab([{ path, text }])).toHaveLength(count)
   })
 
+  it('a store that the picture reaches through a shared part is found', () => {
+    const files = [
+      { path: 'src/ui/picture/a.tsx', text: "import '../parts/Plain'; import('../parts/Busy')" },
+      { path: 'src/ui/parts/Plain.tsx', text: '' },
+      { path: 'src/ui/parts/Busy.tsx', text: "import type { X } from '../../playground/store/x'" },
+    ]
+    expect(storesReachedByPicture(files)).toEqual([
+      'src/ui/parts/Busy.tsx imports src/playground/store/x',
+    ])
+  })
+
   it('a second file that knows a platform name is found', () => {
     const files = ['a', 'b'].map((name) => ({
       path: `src/runtime/adapters/${name}.ts`,
@@ -577,8 +592,9 @@ function judgeLayer(path: string, target: string): readonly string[] {
   // Any test may use the lessons as data, and a test of the screen may draw the whole app.
   if (isTest(path)) allowed.push('course')
   if (isTest(path) && /^(lab\/)?ui\b/.test(own)) allowed.push('ui')
-  // A test of the story or of sharing needs a debugger, which makes its runs.
-  if (isTest(path) && own.startsWith('playground/')) allowed.push('playground')
+  // A test of the story, of sharing or of the picture needs a debugger, which makes its runs.
+  if (isTest(path) && (own.startsWith('playground/') || own === 'ui/picture'))
+    allowed.push('playground')
   if (isInFolders(target, allowed)) return []
   return [`${own} may not import ${layerOf(target) ?? target.replace(/^src\//, '')}`]
 }
@@ -612,6 +628,26 @@ function foldersInCircles(files: readonly File[]): readonly string[] {
     for (const next of reached) for (const further of imported.get(next) ?? []) reached.add(further)
     return reached.has(folder)
   })
+}
+
+/** The imports of a store, the debugger or an action in the picture, and in all files that it loads. */
+function storesReachedByPicture(files: readonly File[]): readonly string[] {
+  const byModule = new Map(files.map((file) => [file.path.replace(/\.tsx?$/, ''), file]))
+  const reached = new Set(
+    files.filter(({ path }) => isInFolders(path, ['ui/picture']) && !isTest(path)),
+  )
+  const found: string[] = []
+  // The loop also visits the files that it adds.
+  for (const { path, text } of reached) {
+    for (const { from } of imports(text)) {
+      const target = join(dirname(path), from)
+      const file = byModule.get(target)
+      if (isInFolders(target, ['playground/store', 'playground/debug', 'ui/actions']))
+        found.push(`${path} imports ${target}`)
+      else if (file !== undefined) reached.add(file)
+    }
+  }
+  return found
 }
 
 /** The two folders where the paths of two files part. Null if one file is in a folder above the other. */

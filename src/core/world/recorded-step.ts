@@ -1,5 +1,5 @@
 import type { LogIndex, ServerId } from '../raft/index'
-import type { ClientId, Peer } from '../server/messages'
+import type { ClientId, Peer, MessageId } from '../server/messages'
 import { apply, type Applied } from './apply'
 import type { WorldRecord } from './record'
 import type { World } from './world'
@@ -50,4 +50,8 @@ export function recordedStep(before: World, record: WorldRecord): RecordedStep {
  */
 export function pausedIfForked(world: World, stood: readonly number[]): World {
   return world.perMille > 0 && stood.includes(world.count) ? { ...world, perMille: 0 } : world
+}
+
+export function isArrivalOf({ applied }: RecordedStep, id: MessageId): boolean {
+  return applied.taken.some((taken) => taken.id === id)
 }

@@ -29,7 +29,7 @@ export const foldIds = ['serverActions'] as const
 type FoldId = (typeof foldIds)[number]
 
 /** A place on the stage as a part of its width and height, so that it fits every size of it. */
-export interface Spot {
+interface Spot {
   readonly x: number
   readonly y: number
 }

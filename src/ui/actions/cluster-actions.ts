@@ -5,7 +5,7 @@ import { configurationIn, leaderOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
 import { offerOf, type Action } from './action'
-import { healAll } from './active-faults'
+import { healAll } from '../../core/explain/active-faults'
 import { whyNotPaused } from './paused'
 import { popOut, whyNoPopOut } from './pop-out'
 import {

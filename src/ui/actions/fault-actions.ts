@@ -6,7 +6,7 @@ import type { Debugger } from '../../playground/debug/debugger'
 import { followNewBranch } from '../../playground/store/new-branch'
 import { isPausedRequest } from '../../runtime/cluster/paused'
 import type { Action } from './action'
-import type { ActiveFault } from './active-faults'
+import type { ActiveFault } from '../../core/explain/active-faults'
 
 /** A single fault, because the user causes one at a time. */
 export type DiskFaultKind = Exclude<DiskFault['type'], 'several'>

@@ -1,6 +1,6 @@
 import { createRoot } from 'react-dom/client'
 
-import { createStillCluster } from '../../playground/store/still-cluster'
+import { createStillCluster } from '../../playground/testing/still-cluster'
 import { sampleChange } from '../../core/world/testing/sample-change'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import { StoresContext, openStores } from '../parts/stores'

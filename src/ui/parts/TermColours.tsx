@@ -14,8 +14,6 @@ import { currentTermOf, logOf } from '../../core/world/queries'
 import type { World } from '../../core/world/world'
 import { TintContext } from './picture-context'
 import { tintOf } from './server/server-view'
-import { useStores } from './stores'
-import { useFrameStore } from './use-frame-store'
 
 /** For each colour, the term that has it. */
 type Owners = readonly number[]
@@ -24,12 +22,6 @@ export const firstOwners: Owners = [1, 2, 3, 4, 5, 6, 7, 8]
 const colours = firstOwners.length
 
 const TimelineTermsContext = createContext<(terms: readonly number[]) => void>(() => {})
-
-/** Gives each term of the shown world a colour of its own. */
-export function WorldColours({ children }: { readonly children: ReactNode }) {
-  const terms = useFrameStore(useStores().clusterStore, ({ world }) => termsIn(world))
-  return <TermColours terms={terms}>{children}</TermColours>
-}
 
 interface TermColoursProps {
   /** The most important ones first. */

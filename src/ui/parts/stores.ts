@@ -1,6 +1,5 @@
 import { createContext, useContext } from 'react'
 
-import type { World } from '../../core/world/world'
 import type { Cluster } from '../../runtime/cluster/cluster'
 import { openDebugger } from '../../playground/debug/open-debugger'
 import { createClusterStore } from '../../playground/store/cluster-store'
@@ -19,8 +18,7 @@ import {
 /** The stores that components read, and the cluster that takes their requests. */
 export interface Stores extends RunStores {
   readonly debugStore: DebugStore
-  /** For a still of a lesson's step: the world that its changes are marked against. */
-  readonly before?: World | null
+
   /** Missing where there is only one run, as in a frame or a preview. */
   readonly place?: Place | undefined
 }

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react'
 
 import { RequestError } from '../../core/lib/request-error'
-import { reasonOf } from '../../core/lib/reason-of'
 import { addNotice, setRefusal } from '../../playground/store/cluster-store'
 import { followNewBranch } from '../../playground/store/new-branch'
 import type { Request } from '../../core/world/request'
+import { problemText } from './problem-text'
 import { useStores } from './stores'
 
 interface Requester {
@@ -52,10 +52,4 @@ export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
     return { run, send, goTo }
   }, [cluster, clusterStore, viewStore, report])
   return { ...actions, isBusy: running > 0, problem }
-}
-
-/** The cluster's own message for a refused request. Any other error is a bug of the playground. */
-export function problemText(error: unknown): string {
-  if (error instanceof RequestError) return error.message
-  return `Unexpected error: ${reasonOf(error)}`
 }

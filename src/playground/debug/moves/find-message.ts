@@ -1,6 +1,6 @@
 import type { Debugger } from '../debugger'
 import { originOf, type MessageId } from '../../../core/server/messages'
-import type { RecordedStep } from '../../../core/world/recorded-step'
+import { isArrivalOf, type RecordedStep } from '../../../core/world/recorded-step'
 
 /** The search reads this many events at a time, and gives up after a number of reads. */
 const perWindow = 250
@@ -67,8 +67,4 @@ function isSendOf({ record }: RecordedStep, id: MessageId): boolean {
     default:
       return false
   }
-}
-
-export function isArrivalOf({ applied }: RecordedStep, id: MessageId): boolean {
-  return applied.taken.some((taken) => taken.id === id)
 }

@@ -2,6 +2,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { isMessageStop } from '../../../playground/debug/moves/message-stops'
 import { mainOf } from '../../../playground/debug/moves/stopping-places'
+import type { Grain } from '../../../playground/store/selection-store'
 import { inDetail, stepAt, storyOf } from '../../../playground/story/story'
 import type { StoryStep, Subject } from '../../../playground/story/story-step'
 import { through } from '../../../playground/story/timeline/event-list'
@@ -34,13 +35,15 @@ export function useSubject(): { subject: Subject | undefined; isAtMoment: boolea
   const chosen = useFrameStore(viewStore, (state) => state.grain)
   // A lesson's step may be any substep of its recording.
   const grain = usePicture().kind === 'recordedLesson' ? 'substep' : chosen
-  return useFrameStore(debugStore, (state) => {
-    const { steps } = shownStoryOf(state, grain !== 'step')
-    const event = state.playingTo ?? state.moment?.event ?? shownBranch(state).length
-    const step = steps[stepAt(steps, event)]
-    const isByStory = grain === 'step' || grain === 'substep'
-    return { subject: step?.subject, isAtMoment: isByStory && step?.event === event }
-  })
+  return useFrameStore(debugStore, (state) => subjectOf(state, grain))
+}
+
+export function subjectOf(state: DebugState, grain: Grain): ReturnType<typeof useSubject> {
+  const { steps } = shownStoryOf(state, grain !== 'step')
+  const event = state.playingTo ?? state.moment?.event ?? shownBranch(state).length
+  const step = steps[stepAt(steps, event)]
+  const isByStory = grain === 'step' || grain === 'substep'
+  return { subject: step?.subject, isAtMoment: isByStory && step?.event === event }
 }
 
 /**
@@ -73,9 +76,13 @@ export function useMainSteps(
 
 /** The first event whose changes are marked: that of the story's step, or the one message that is shown. */
 export function useChangesFrom(): number {
-  const { steps, current } = useStoryInGrain()
+  const ofStory = changesFromOf(useStoryInGrain())
+  return useMessageStep()?.event ?? ofStory
+}
+
+export function changesFromOf({ steps, current }: ShownStory): number {
   const step = steps[current]
-  return useMessageStep()?.event ?? step?.changesFrom ?? step?.from ?? 0
+  return step?.changesFrom ?? step?.from ?? 0
 }
 
 export function useIsDetailed(): boolean {

@@ -5,6 +5,7 @@ import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
 import { HeroStage } from '../../picture/stage/world/HeroStage'
+import { RunScene } from '../../playground/scene/RunScene'
 import { headlineAt } from './first-run-words'
 import styles from './FirstRunPage.module.css'
 import { useFirstRun, type FirstRun } from './use-first-run'
@@ -24,7 +25,9 @@ export function FirstRunPage() {
   return (
     <main className={styles.page}>
       <div className={styles.stage}>
-        <HeroStage />
+        <RunScene>
+          <HeroStage />
+        </RunScene>
       </div>
       <div className={styles.words}>
         <div className={styles.heading}>

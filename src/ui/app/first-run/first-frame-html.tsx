@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 
+import { newWorld } from '../../../core/world/new-world'
 import {
   clusterFromSettings,
   newHeader,
   defaultSettings,
 } from '../../../runtime/cluster/reload/settings'
-import { createStillCluster } from '../../../playground/store/still-cluster'
-import { newWorld } from '../../../core/world/new-world'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { App } from '../App'
 import { StoresContext, openStores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
@@ -23,9 +23,11 @@ const size: Size = { width: 640, height: 640 }
  */
 export function firstFrameHtml(): string {
   const header = newHeader('', '', clusterFromSettings('', defaultSettings))
-  const stores = openStores(createStillCluster(newWorld(header)), {
+  const stores = openStores(openSimulatedCluster(header), {
     route: { page: 'intro', isPresenting: false },
   })
+  // A simulated cluster starts its servers at once, and the visitor's have yet to start.
+  stores.clusterStore.setState({ world: newWorld(header) })
   const draw = (page: ReactNode) =>
     renderToStaticMarkup(
       <FirstSizeContext value={size}>

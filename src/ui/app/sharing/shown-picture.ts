@@ -1,9 +1,12 @@
 import { RequestError } from '../../../core/lib/request-error'
 import { sentenceOf } from '../../controls/time/shown-sentence'
+import { usualSpec } from '../../parts/picture-context'
 import type { Stores } from '../../parts/stores'
-import { svgOfFrame, svgOfSandbox, svgOfView } from '../../picture/slide/saved-frame'
-import { shownSlideStore } from '../../picture/slide/shown-slide'
-import { stillOf } from '../../picture/slide/still'
+import { followsStory } from '../../picture/slide/SlidePicture'
+import { readStoryStep } from '../../playground/scene/read-story-step'
+import { heldScene } from '../../playground/scene/scene-source'
+import { svgOfFrame, svgOfSandbox, svgOfView } from './saved-frame'
+import { shownSlideStore, type SlideFrame } from '../../playground/present/shown-slide'
 import { copyOfView, type ViewCopy } from '../../picture/slide/view-copy'
 
 /**
@@ -12,22 +15,32 @@ import { copyOfView, type ViewCopy } from '../../picture/slide/view-copy'
  */
 export function holdPicture(stores: Stores): () => Promise<string> {
   const { selection, stage, grain } = stores.viewStore.getState()
-  const still = stillOf(stores, selection)
+  const state = stores.debugStore.getState()
+  const held = { ...heldScene(stores), selection }
   const slide = shownSlideStore.getState()
   // The rows of a slide have no columns of state, and follow the newest entries, which the user may have scrolled away from.
   const logs = copyOf(':is([data-size=table], [data-scrolled=true])')
-  if (slide !== null) return () => svgOfFrame(still, slide, logs)
-  const { debugStore, clusterStore } = still
-  const { text } = sentenceOf(debugStore.getState(), clusterStore.getState(), false, grain)
+  async function drawSlide(frame: SlideFrame): Promise<string> {
+    if (frame.still != null) return svgOfFrame(frame.still, frame, logs)
+    const { spec = usualSpec } = frame
+    const hasStory = spec.kind === 'run' || followsStory(spec)
+    const subjectGrain = spec.kind === 'recordedLesson' ? 'substep' : grain
+    const story = hasStory
+      ? await readStoryStep(stores.cluster, state, grain, subjectGrain)
+      : undefined
+    return svgOfFrame({ ...held, story }, frame, logs)
+  }
+  if (slide !== null) return () => drawSlide(slide)
+  const { text } = sentenceOf(state, stores.clusterStore.getState(), false, grain)
   if (stage === 'ring') {
     const copies = Array.from(document.querySelectorAll(sandboxParts), copyOfView)
     if (copies.length > 0) return () => svgOfSandbox(copies, text)
     // A page without the sandbox's screen saves its cluster as a slide.
-    return () => svgOfFrame(still, { sentence: text }, logs)
+    return () => drawSlide({ sentence: text })
   }
-  const held = copyOf(drawnView)
+  const drawn = copyOf(drawnView)
   return async () => {
-    const copy = held ?? copyOf(drawnView)
+    const copy = drawn ?? copyOf(drawnView)
     if (copy === null) throw new RequestError('This view shows no picture yet.')
     return svgOfView(copy, text)
   }

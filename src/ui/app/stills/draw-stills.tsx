@@ -16,9 +16,8 @@ import { LessonSlidePage } from '../../course/lesson/LessonPage'
 import { LessonPlayer } from '../../course/player/lesson-player'
 import { positionIn } from '../../course/player/position'
 import { rehearse } from '../../course/player/rehearsal'
-import { openStores, StoresContext, type Stores } from '../../parts/stores'
+import { openStores, StoresContext, openStoresIn, type Stores } from '../../parts/stores'
 import { FirstSizeContext } from '../../parts/use-size'
-import { stillOf } from '../../picture/slide/still'
 import { DemoBar, DemoHeading } from '../../playground/talk/DemoBar'
 import { specOfTalk, stepOfFrame, TalkLayout } from '../../playground/talk/TalkLayout'
 import { showFrame } from '../../playground/talk/use-talk'
@@ -74,7 +73,7 @@ export async function drawDemo(demo: Demo): Promise<Stills> {
         <DemoBar index={index} frames={length} move={() => {}} onWhatIf={() => {}} />
       </TalkLayout>
     )
-    const drawings = await drawIn(talkLayouts, stillOf(stores, null), () => page, add)
+    const drawings = await drawIn(talkLayouts, stores, () => page, add)
     steps.push({ drawings, needsApp: false })
   }
   return { markup, steps }
@@ -85,6 +84,7 @@ export async function drawLesson(file: LessonFile): Promise<LessonStills> {
   const lesson = readLesson(file)
   const { markup, add } = createMarkup()
   const viewStore = createViewStore({ route: { ...lessonPage(file.name), isPresenting: false } })
+  const stores = openStoresIn(openSimulatedCluster(emptyHeader), viewStore)
   const player = new LessonPlayer(
     lesson,
     positionIn(viewStore, file.name, lesson),
@@ -99,9 +99,7 @@ export async function drawLesson(file: LessonFile): Promise<LessonStills> {
     player.goTo(index + 1)
     player.playback.setState(await player.startOf(index, false))
     const { still } = player.playback.getState()
-    const world = still?.clusterStore.getState().world
-    if (still === null || world == null)
-      throw new Error(`Step ${index + 1} of ${file.name} has no picture.`)
+    if (still?.world == null) throw new Error(`Step ${index + 1} of ${file.name} has no picture.`)
     const pageIn = ({ media }: Layout) => (
       <>
         <Header hasCluster={false} canPresent={media === 'all'} />
@@ -109,7 +107,7 @@ export async function drawLesson(file: LessonFile): Promise<LessonStills> {
       </>
     )
     steps.unshift({
-      drawings: await drawIn(lessonLayouts, { ...still, viewStore }, pageIn, add),
+      drawings: await drawIn(lessonLayouts, stores, pageIn, add),
       needsApp: lesson.steps[index]?.question !== null || [count, required].includes(index + 1),
       labels: labelsOf(lesson, index + 1),
       link: lessonLink(file.name, index === 0 ? null : stepLabel(lesson, index + 1)),

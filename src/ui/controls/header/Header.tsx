@@ -11,7 +11,7 @@ import styles from './Header.module.css'
 import { Popover } from '../../parts/menu/Popover'
 
 /** Loaded later, because the first page doesn't show them. */
-const Verdicts = lazy(async () => (await import('../../picture/verdicts/Verdicts')).Verdicts)
+const Verdicts = lazy(async () => (await import('../verdicts/Verdicts')).Verdicts)
 const MenuItems = lazy(async () => (await import('./MenuItems')).MenuItems)
 
 interface HeaderProps {

@@ -4,6 +4,7 @@ import { whatIfTexts } from '../../../course/what-if/what-if'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
+import { problemText } from '../../parts/problem-text'
 import { useAsync } from '../../parts/use-async'
 import { QuestionForm } from '../lesson/QuestionForm'
 import { rehearse, type RehearsedStep } from '../player/rehearsal'
@@ -11,9 +12,8 @@ import { StepCode, StepText } from '../lesson/StepText'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useIsPresenting } from '../../playground/present/use-full-screen'
-import { problemText } from '../../parts/use-request'
 import { BackAndNext } from '../../controls/time/BackAndNext'
-import { Slide } from '../../picture/slide/Slide'
+import { Slide } from '../../playground/present/Slide'
 import slideStyles from '../../playground/present/SlidePage.module.css'
 import { specOf } from '../../picture/slide/picture-spec'
 import { SlideBar } from '../../playground/present/SlidePage'
@@ -36,7 +36,7 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
   const isPresenting = useIsPresenting()
   const first = useFirstPicture(lesson)
   const text = lesson.steps[0]?.say.text ?? ''
-  const still = typeof first === 'object' ? first.stores : null
+  const still = typeof first === 'object' ? first.scene : null
   const next = () => goTo(number + 1)
   return (
     <main className={slideStyles.page}>

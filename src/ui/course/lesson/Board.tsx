@@ -20,7 +20,7 @@ import { nextEvents, whyNotDelivered, type NextEvent } from '../../../core/world
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { useForeseen } from '../../playground/debugger/use-foreseen'
-import { cardStore } from '../../picture/message-card/card-store'
+import { cardStore } from '../../playground/message-card/card-store'
 import { receiverOf, summaryOf } from '../../picture/message-card/comparison'
 import { CopyLink } from '../../parts/CopyLink'
 import { Problem } from '../../parts/Section'

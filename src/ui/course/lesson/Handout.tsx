@@ -6,10 +6,11 @@ import type { World } from '../../../core/world/world'
 import type { Lesson, Question } from '../../../course/lesson/lesson'
 import { queueOf } from '../../../runtime/cluster/paused'
 import { rem } from '../../parts/text-scale'
-import { StoresContext, type Stores } from '../../parts/stores'
+import type { Scene } from '../../picture/scene/scene'
+import { SceneProvider } from '../../picture/scene/SceneProvider'
 import { SlidePicture, viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
-import { showAside } from '../../picture/slide/still'
+import { showAside } from '../../picture/slide/aside'
 import styles from './Handout.module.css'
 import { Interlude, StepCode } from './StepText'
 import { AnswerText, Reasons } from './QuestionReasons'
@@ -57,12 +58,12 @@ export async function stepsOnPaper(
         {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
       </p>
       <ol>
-        {stills.map(({ text, stores }, index) => (
+        {stills.map(({ text, scene }, index) => (
           <li key={index} className={styles.step}>
             <div className={styles.figure}>
               <b>{index + 1}.</b>
               <StepSentence {...{ lesson, index, text }} />
-              <PaperPicture {...{ lesson, index, stores }} />
+              <PaperPicture {...{ lesson, index, scene }} />
             </div>
             <div className={styles.task}>
               <StepTask {...{ lesson, index, isAnswered }} />
@@ -77,14 +78,14 @@ export async function stepsOnPaper(
 /** A picture is drawn as for a laptop, where its labels have room, and printed smaller. */
 const paperScale = 2 / 3
 
-function PaperPicture({ lesson, index, stores }: StepProps & { readonly stores: Stores }) {
-  const height = pictureHeight({ lesson, index }, stores.clusterStore.getState().world)
+function PaperPicture({ lesson, index, scene }: StepProps & { readonly scene: Scene }) {
+  const height = pictureHeight({ lesson, index }, scene.world)
   return (
     <div className={styles.picture} style={{ height: rem(height * paperScale) }}>
       <div
         style={{ width: `${100 / paperScale}%`, height: rem(height), scale: String(paperScale) }}
       >
-        <StepPicture lesson={lesson} index={index} stores={stores} />
+        <StepPicture lesson={lesson} index={index} scene={scene} />
       </div>
     </div>
   )
@@ -115,11 +116,11 @@ interface StepProps {
 }
 
 /** The picture of a rehearsed step, with the parts that the step shows. */
-export function StepPicture({ lesson, index, stores }: StepProps & { readonly stores: Stores }) {
+export function StepPicture({ lesson, index, scene }: StepProps & { readonly scene: Scene }) {
   return (
-    <StoresContext value={stores}>
+    <SceneProvider value={scene}>
       <SlidePicture spec={specOf(lesson, index)} />
-    </StoresContext>
+    </SceneProvider>
   )
 }
 

@@ -8,10 +8,11 @@ import { lessonLink } from '../../../route'
 import { logOf } from '../../../core/world/queries'
 import { diskOf } from '../../../core/world/disk-of'
 import type { World } from '../../../core/world/world'
+import { loadHistoryReader } from '../../playground/scene/scene-source'
 import { AnswerText, Reasons } from './QuestionReasons'
 import { rehearse } from '../player/rehearsal'
 import { EntryCell } from '../../picture/logs/EntryCell'
-import { showAside } from '../../picture/slide/still'
+import { showAside } from '../../picture/slide/aside'
 import { TableHead } from '../../parts/TableHead'
 import { StepCode } from './StepText'
 import styles from './PracticeSheet.module.css'
@@ -66,12 +67,16 @@ async function sheetQuestion({ name, lesson }: Asking): Promise<SheetQuestion> {
 }
 
 async function figureOf(lesson: Lesson, { parts }: LessonStep): Promise<ReactNode> {
-  const { cluster, clusterStore } = (await rehearse(lesson)(0)).stores
-  const { world } = clusterStore.getState()
+  const { cluster, scene } = await rehearse(lesson)(0)
+  const { world } = scene
   if (world === null) return null
   if (!parts.has('history')) return serverTable(world, parts)
-  const { historyOnPaper } = await import('../../picture/history/SlideHistory')
-  return historyOnPaper(cluster, world)
+  const [{ HistoryOnPaper }, { historyAt }] = await Promise.all([
+    import('../../picture/history/SlideHistory'),
+    loadHistoryReader(),
+  ])
+  const history = await historyAt(cluster, world)
+  return history && <HistoryOnPaper history={history} />
 }
 
 interface SheetProps {

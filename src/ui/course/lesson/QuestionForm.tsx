@@ -10,7 +10,7 @@ import {
 import { answerWords, type Answer, type Question } from '../../../course/lesson/lesson'
 import { speak } from '../../../playground/store/spoken-store'
 import { Icon } from '../../parts/Icon'
-import type { Stores } from '../../parts/stores'
+import type { Scene } from '../../picture/scene/scene'
 import styles from './Question.module.css'
 import { AnswerText, Reasons } from './QuestionReasons'
 import { useMarks, usePictureAnswers } from '../player/targets'
@@ -24,7 +24,7 @@ interface QuestionFormProps {
   /** waiting: it has its room, but is not shown yet. closed: it takes no more answers, and shows all reasons. */
   readonly state: 'waiting' | 'open' | 'closed'
   /** The picture, unless it is the cluster's. */
-  readonly still: Stores | null
+  readonly still: Scene | null
   readonly onAnswer: (answer: Answer) => void
 }
 

@@ -8,7 +8,7 @@ import { practiceText } from '../../../course/practice/practice-text'
 import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import { initialClient } from '../../../linearizability/history'
 import { valueAfter } from '../../../linearizability/contradiction'
-import { historyAt } from '../../picture/history/use-history'
+import { historyAt } from '../../playground/scene/read-history'
 import { WholeHistory } from '../../picture/history/WholeHistory'
 import { rehearse } from '../player/rehearsal'
 
@@ -20,8 +20,8 @@ const drawn = (history: ExplainedHistory, isAsking: boolean) =>
 it.each(seeds)('the picture of history %i hides its answer, and then shows it', async (seed) => {
   const lesson = readLesson({ name: 'history', text: practiceText({ kind: 'history', seed }) })
   const right = lesson.steps[0]?.question?.answers.find(({ isRight }) => isRight) ?? expect.fail()
-  const { cluster, clusterStore } = (await rehearse(lesson)(0)).stores
-  const world = clusterStore.getState().world ?? expect.fail()
+  const { cluster, scene } = await rehearse(lesson)(0)
+  const world = scene.world ?? expect.fail()
   const history = (await historyAt(cluster, world)) ?? expect.fail()
   const { operations, orders, contradiction } = history
 

@@ -10,9 +10,9 @@ import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPresenting } from '../../playground/present/use-full-screen'
-import type { SlideContent } from '../../picture/slide/Slide'
+import type { SlideContent } from '../../playground/present/Slide'
 import { hasEntries } from '../../picture/rows/use-row-parts'
-import { useShownSlide } from '../../picture/slide/shown-slide'
+import { useShownSlide } from '../../playground/present/shown-slide'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { MethodRows } from './Method'
@@ -45,7 +45,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   const puzzle = usePuzzle(player)
   const slidePlayer = useSlidePlayer(player, puzzle, onEnter)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
-  const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
+  const hasLogs = useFrameStore(stores.clusterStore, (shown) => hasEntries((still ?? shown).world))
   const earlier = puzzle === null ? before : puzzle.worldBefore
   const overwrites = puzzle?.overwrites
   // A puzzle's prediction may be skipped. It hides nothing after the first move.

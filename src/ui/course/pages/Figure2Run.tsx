@@ -14,6 +14,7 @@ import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StoresContext, useStores, type Stores } from '../../parts/stores'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { SlidePage } from '../../playground/present/SlidePage'
+import { heldScene } from '../../playground/scene/scene-source'
 import { Sentence } from '../lesson/Sentence'
 import { StepButtons } from '../lesson/StepButtons'
 import { StepText } from '../lesson/StepText'
@@ -154,7 +155,8 @@ function openStory(page: Stores, line: string, recording: Recording) {
   const position = positionIn(page.viewStore, line, steps.length)
   const player = new LessonPlayer({ steps, pace, goal: null }, position, async (step) => ({
     text: steps[step]?.text ?? '',
-    stores: storesAt(step),
+    scene: heldScene(storesAt(step)),
+    cluster: page.cluster,
     events: step === 0 ? 0 : (scenes[step]?.length ?? 0),
     banner: null,
   }))

@@ -1,19 +1,17 @@
-import { useState } from 'react'
+import { useState, useMemo } from 'react'
 
 import { lessonLink } from '../../../route'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { reasonOf } from '../../../core/lib/reason-of'
 import { judgeSolution, type SolutionVerdict } from '../../../course/lesson/puzzle-solution'
-import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import type { World } from '../../../core/world/world'
 import { Icon } from '../../parts/Icon'
-import { StoresContext, openStores } from '../../parts/stores'
-import { useAsync, useLastLoaded } from '../../parts/use-async'
+import { useAsync } from '../../parts/use-async'
+import { sceneOf } from '../../picture/scene/scene'
+import { SceneProvider } from '../../picture/scene/SceneProvider'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
 import type { PictureSpec } from '../../parts/picture-context'
 import { overwritesIn } from '../../picture/logs/world/log-changes'
 import { specOf } from '../../picture/slide/picture-spec'
-import { stillOf } from '../../picture/slide/still'
 import { ReadingPage } from './ReadingPage'
 import styles from './SolutionPage.module.css'
 
@@ -72,16 +70,11 @@ function Replayed({
 }
 
 function Picture({ world, spec }: { readonly world: World; readonly spec: PictureSpec }) {
-  const still = useLastLoaded([world], async () => {
-    const stores = openStores(openSimulatedCluster(emptyHeader), {})
-    await stores.cluster.load(world)
-    return stillOf(stores, null)
-  })?.value
-  if (still === undefined) return null
-  // A picture's animation is bound to the stores that it began with.
+  const scene = useMemo(() => sceneOf(world, []), [world])
+  // A new key keeps the messages of one moment from flying to their places in the next.
   return (
-    <StoresContext key={still.clusterStore.getState().world?.count} value={still}>
+    <SceneProvider key={world.count} value={scene}>
       <SlidePicture spec={spec} />
-    </StoresContext>
+    </SceneProvider>
   )
 }

@@ -226,13 +226,13 @@ function LazyPicture({ lesson, index, stepAt }: LazyPictureProps) {
     observer.observe(box.current)
     return () => observer.disconnect()
   }, [])
-  const stores = useAsync(isNear ? [stepAt, index] : null, () => stepAt(index))?.stores
+  const scene = useAsync(isNear ? [stepAt, index] : null, () => stepAt(index))?.scene
   const parts = lesson.steps[index]?.parts
   const hasSliders = parts?.has('timing') === true
   const isTall = hasSliders || parts?.has('fields') === true || parts?.has('history') === true
   return (
     <div ref={box} className={styles.picture} data-tall-picture={isTall} inert={!hasSliders}>
-      {stores !== undefined && <StepPicture lesson={lesson} index={index} stores={stores} />}
+      {scene !== undefined && <StepPicture lesson={lesson} index={index} scene={scene} />}
     </div>
   )
 }

@@ -3,10 +3,11 @@ import { expect, it } from 'vitest'
 
 import { fileText, readLesson } from '../../../course/lesson/course'
 import { IsPrintingContext } from '../../parts/printing-context'
-import { StoresContext } from '../../parts/stores'
 import { SlideHistory } from '../../picture/history/SlideHistory'
-import { drawAside } from '../../picture/slide/still'
+import { SceneProvider } from '../../picture/scene/SceneProvider'
+import { drawAside } from '../../picture/slide/aside'
 import { ElectionTiming } from '../../picture/timing/ElectionTiming'
+import { loadHistoryReader } from '../../playground/scene/scene-source'
 import { rehearse } from '../player/rehearsal'
 
 it.each([
@@ -19,17 +20,16 @@ it.each([
   {
     name: 'readindex',
     part: 'history',
-    chart: createElement(SlideHistory, { isLive: false }),
+    chart: createElement(SlideHistory),
     drawn: 'data-verdict="linearizable"',
   },
 ] as const)(
   'the $part chart is drawn for a browser that waits only for promises',
   async ({ name, part, chart, drawn }) => {
     const lesson = readLesson({ name, text: fileText(name) ?? '' })
-    const { stores } = await rehearse(lesson)(
-      lesson.steps.findIndex(({ parts }) => parts.has(part)),
-    )
-    const picture = createElement(StoresContext, { value: stores }, chart)
+    await loadHistoryReader()
+    const { scene } = await rehearse(lesson)(lesson.steps.findIndex(({ parts }) => parts.has(part)))
+    const picture = createElement(SceneProvider, { value: scene }, chart)
     const { element, remove } = drawAside(
       '',
       createElement(IsPrintingContext, { value: true }, picture),

@@ -7,7 +7,8 @@ import { isCtrlKey } from '../../parts/pressed-key'
 import { IsPrintingContext } from '../../parts/printing-context'
 import { useRequest } from '../../parts/use-request'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
-import { drawAside, untilDrawn, type Aside } from '../../picture/slide/still'
+import { drawAside, untilDrawn, type Aside } from '../../picture/slide/aside'
+import { loadHistoryReader } from '../../playground/scene/scene-source'
 import { stepsOnPaper } from '../lesson/Handout'
 import styles from '../lesson/Handout.module.css'
 
@@ -63,6 +64,8 @@ export function useCoursePrint(): CoursePrint {
   const onLeave = useEffectEvent(cancel)
   useEffect(() => {
     preloadPictures()
+    // A history that is drawn later loads its reader again, and reports a failure.
+    loadHistoryReader().catch(() => {})
     const open = new AbortController()
     for (const type of ['keydown', 'beforeprint', 'afterprint'])
       addEventListener(type, (event) => onEvent(event), { signal: open.signal })

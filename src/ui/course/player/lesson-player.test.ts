@@ -204,7 +204,7 @@ describe('in real time', () => {
     await pass(300)
     const shown: (string | undefined)[] = []
     player.playback.subscribe(({ text, still }) => {
-      const world = still?.clusterStore.getState().world
+      const world = still?.world
       if (text === 'C.') shown.push(world?.servers[serverId('S1')]?.status)
     })
     player.next()
@@ -240,7 +240,7 @@ describe('in real time', () => {
     await pass(100)
     const shown = new Set<number | undefined>()
     player.playback.subscribe(({ still }) =>
-      shown.add(still === null ? events() : still.clusterStore.getState().world?.count),
+      shown.add(still === null ? events() : still.world?.count),
     )
     player.next()
     await pass(100)

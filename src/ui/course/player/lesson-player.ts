@@ -7,8 +7,8 @@ import type { Debugger, Point } from '../../../playground/debug/debugger'
 import { lessonQueue } from '../../../playground/store/debug-store'
 import type { Answer, Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { ending } from '../../../route'
-import type { Stores } from '../../parts/stores'
-import { problemText } from '../../parts/use-request'
+import { problemText } from '../../parts/problem-text'
+import type { Scene } from '../../picture/scene/scene'
 import { pointShown, type LessonRun, type Pacer } from './lesson-run'
 import { MotionClock, bannerMs, restBefore, restMs, restWithin } from './pace'
 import type { PositionStore } from './position'
@@ -28,7 +28,7 @@ export interface Playback {
   /** Whether `still` already shows the end of the motion, so that there is nothing to pause. */
   readonly isAhead: boolean
   /** A rehearsed picture that is shown while the servers are elsewhere. */
-  readonly still: Stores | null
+  readonly still: Scene | null
   /** The world that the servers' changes are marked against. Null while they may be in another step. */
   readonly before: World | null
   /** The world that the step's motion leads to. Null at rest. */
@@ -275,7 +275,7 @@ export class LessonPlayer<Played extends Playable = Lesson> {
     return {
       async begin() {
         await uncovered
-        set({ phase: 'moving', banner: null, still: isAhead ? step.stores : null })
+        set({ phase: 'moving', banner: null, still: isAhead ? step.scene : null })
       },
       async before(request) {
         const nth = events++
@@ -293,7 +293,7 @@ export class LessonPlayer<Played extends Playable = Lesson> {
 
   /** What is shown of a step before the servers move. Only the step after the shown one, and a replay, are played. */
   async startOf(index: number, isReplay: boolean): Promise<Playback> {
-    const { text, stores, events, banner } = await this.rehearsed(index)
+    const { text, scene, events, banner } = await this.rehearsed(index)
     const hasMotion = events > 0
     const before = this.playback.getState()
     const isSolved = this.position.getState().solved.includes(index + 1)
@@ -305,16 +305,16 @@ export class LessonPlayer<Played extends Playable = Lesson> {
     const isReady = before.phase === 'ready'
     if (!isReplay && (before.text === '' || index !== before.index + 1)) {
       const isRecorded = isReady && this.live?.run.picture(index) != null
-      return { ...start, phase: 'loading', still: isRecorded ? null : stores }
+      return { ...start, phase: 'loading', still: isRecorded ? null : scene }
     }
-    const { stores: still } = await this.rehearsed(index - 1)
-    const { world: after } = stores.clusterStore.getState()
+    const { scene: still } = await this.rehearsed(index - 1)
+    const { world: after } = scene
     return banner === null
       ? {
           ...start,
           phase: 'moving',
           still: isReady && !isReplay ? null : still,
-          before: stores.before ?? null,
+          before: scene.before ?? null,
           after,
         }
       : { ...start, phase: 'covered', banner, still, after }
@@ -329,8 +329,8 @@ const atRest = {
   isAhead: false,
 } as const
 
-function aheadAt({ stores }: RehearsedStep): Pick<Playback, 'still' | 'isAhead'> {
-  return { still: stores, isAhead: true }
+function aheadAt({ scene }: RehearsedStep): Pick<Playback, 'still' | 'isAhead'> {
+  return { still: scene, isAhead: true }
 }
 
 const nothingShown: Playback = {

@@ -12,7 +12,7 @@ it('judges a rehearsed history from the values that the lesson declares', async 
     'cluster S1\nnode S1 role=leader term=1 vote=S1 log=1:x~1 commit=1\nready\nput A x=2 @S1\nsay "Done."',
   )
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
-  const { cluster } = (await rehearse(lesson)(0)).stores
+  const { cluster } = await rehearse(lesson)(0)
   const branch = shownBranch(cluster.state())
   const { history } = await readRecentHistory(cluster, branch, branch.length, null)
   expect(explainHistory(historyOf(history))).toMatchObject({

@@ -1,15 +1,21 @@
+import type { Debugger } from '../../../playground/debug/debugger'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { openStores, type Stores } from '../../parts/stores'
-import { stillOf } from '../../picture/slide/still'
+import type { Scene } from '../../picture/scene/scene'
+import { specOf } from '../../picture/slide/picture-spec'
+import { followsStory } from '../../picture/slide/SlidePicture'
+import { heldScene } from '../../playground/scene/scene-source'
 import { isRewind, startLessonRun, type LessonRun } from './lesson-run'
 import { selectionOf } from './targets'
 
-/** The sentences of a step, and stores that draw its picture and never change. */
+/** The sentences of a step, and its picture. */
 export interface RehearsedStep {
   readonly text: string
-  readonly stores: Stores
+  readonly scene: Scene
+  /** The simulated cluster that has played the lesson. */
+  readonly cluster: Debugger
   /** How many events are played on the way to it. */
   readonly events: number
   /** The words that cover the picture while the way to it is taken unseen; null if all of it is played. */
@@ -36,12 +42,20 @@ export function rehearse(lesson: Lesson): Rehearsal {
     const { question = null, look = null } = lesson.steps[step] ?? {}
     const { world } = stores.clusterStore.getState()
     const events = run.picture(step)?.keyframes.length ?? 0
-    const still = stillOf(stores, selectionOf(question === null ? look : null, world))
+    const { cluster } = stores
+    const selection = selectionOf(question === null ? look : null, world)
+    const held = { ...heldScene(stores), selection, before: run.picture(step)?.before ?? null }
+    const story = followsStory(specOf(lesson, step))
+      ? await (
+          await import('../../playground/scene/read-story-step')
+        ).readStoryStep(cluster, cluster.state(), 'step', 'substep')
+      : undefined
     return {
       text,
       events,
       banner: bannerOf(lesson, step),
-      stores: { ...still, before: run.picture(step)?.before ?? null },
+      scene: { ...held, story },
+      cluster,
     }
   }
   return stepAt

@@ -6,7 +6,8 @@ import type { Target } from '../../../runtime/scenario/language/syntax'
 import type { Answer, Question } from '../../../course/lesson/lesson'
 import { select, type Selection } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
-import { useStores, type Stores } from '../../parts/stores'
+import { useStores } from '../../parts/stores'
+import type { Scene } from '../../picture/scene/scene'
 
 /**
  * What can be selected in the picture for something that a lesson speaks of: nothing for a message that isn't in
@@ -35,7 +36,7 @@ export function selectionOf(look: Target | null, world: World | null): Selection
 /** Reports each answer of the question that the learner clicks in the picture. */
 export function usePictureAnswers(
   question: Question | null,
-  still: Stores | null,
+  still: Scene | null,
   onChoose: (answer: Answer) => void,
 ): void {
   const { viewStore, clusterStore } = useStores()
@@ -43,7 +44,7 @@ export function usePictureAnswers(
   useEffect(() => {
     if (question === null) return
     return viewStore.subscribe(({ selection }, before) => {
-      const { world } = (still?.clusterStore ?? clusterStore).getState()
+      const { world } = still ?? clusterStore.getState()
       // Arrow keys select each entry that they pass.
       const isBrowsing = document.activeElement?.matches('[role=grid]:focus-visible') === true
       if (selection === null || selection === before.selection || isBrowsing) return
@@ -60,11 +61,11 @@ export function usePictureAnswers(
 }
 
 /** Draws these answers as marked in the picture. */
-export function useMarks(answers: readonly Answer[] | null, still: Stores | null): void {
+export function useMarks(answers: readonly Answer[] | null, still: Scene | null): void {
   const { viewStore, clusterStore } = useStores()
   useEffect(() => {
     if (answers === null || answers.length === 0) return
-    const { world } = (still?.clusterStore ?? clusterStore).getState()
+    const { world } = still ?? clusterStore.getState()
     viewStore.setState({ marked: answers.flatMap((answer) => selectionsFor(answer, world)) })
     return () => viewStore.setState({ marked: [] })
   }, [viewStore, clusterStore, still, answers])

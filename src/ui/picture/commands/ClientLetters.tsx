@@ -1,8 +1,7 @@
 import { peerName } from '../../../core/explain/words'
 import { clientId } from '../../../core/server/messages'
-import { select } from '../../../playground/store/selection-store'
-import { useStores } from '../../parts/stores'
 import { useStage } from '../layout/stage-context'
+import { useGestures } from '../scene/SceneProvider'
 import styles from './Clients.module.css'
 import { useIsWrong, useShownCommands } from './ShownCommands'
 
@@ -11,7 +10,7 @@ const maxPerServer = 3
 
 /** Each client's letter on the rim of the server that it asks. A click selects the link between them. */
 export function ClientLetters() {
-  const { viewStore } = useStores()
+  const { select } = useGestures()
   const { layout } = useStage()
   const isWrong = useIsWrong()
   const views = useShownCommands() ?? []
@@ -42,7 +41,7 @@ export function ClientLetters() {
         aria-hidden="true"
         data-owner={server}
         data-state={isWrong(view) ? 'wrong' : view.state}
-        onClick={() => select(viewStore, { type: 'link', a: clientId(client), b: server })}
+        onClick={() => select({ type: 'link', a: clientId(client), b: server })}
       >
         {peerName(client)}
       </b>

@@ -1,11 +1,9 @@
 import { useContext } from 'react'
 
 import { peerName } from '../../../core/explain/words'
-import { select } from '../../../playground/store/selection-store'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { StepContext } from '../layout/stage-context'
 import { logRestMs } from '../logs/log-view'
+import { useGestures, useScene } from '../scene/SceneProvider'
 import { commandsInLines } from './client-lines'
 import styles from './Clients.module.css'
 import type { CommandView } from './command-view'
@@ -15,10 +13,8 @@ import { useIsWrong, useShownCommands } from './ShownCommands'
 export function ClientLines({ lines }: { readonly lines: number }) {
   const views = useShownCommands()
   const { from } = useContext(StepContext)
-  const { clusterStore } = useStores()
-  const pageClients = useFrameStore(clusterStore, ({ world }) => Object.keys(world?.clients ?? {}))
-  const pending = useFrameStore(
-    clusterStore,
+  const pageClients = useScene(({ world }) => Object.keys(world?.clients ?? {}))
+  const pending = useScene(
     ({ world }) => Object.values(world?.clients ?? {}).flatMap((client) => client.pending).length,
     logRestMs,
   )
@@ -48,8 +44,8 @@ export function ClientLines({ lines }: { readonly lines: number }) {
 
 function Line({ view }: { readonly view: CommandView }) {
   const { client, serial, server, request, wrongWord } = view
-  const { viewStore } = useStores()
-  const isSelected = useFrameStore(viewStore, ({ selection }) => {
+  const { select } = useGestures()
+  const isSelected = useScene(({ selection }) => {
     if (selection?.type !== 'client' || selection.client !== client) return false
     return selection.serial === undefined || selection.serial === serial
   })
@@ -66,7 +62,7 @@ function Line({ view }: { readonly view: CommandView }) {
       data-client={name}
       data-old={isOld}
       data-state={isWrong ? 'wrong' : view.state}
-      onClick={() => select(viewStore, isSelected ? null : { type: 'client', client, serial })}
+      onClick={() => select(isSelected ? null : { type: 'client', client, serial })}
     >
       <b className={styles.letter} translate="no">
         {name}

@@ -1,10 +1,10 @@
-import { createContext, useCallback, useContext, useMemo, type PropsWithChildren } from 'react'
+import { createContext, useCallback, useContext, type PropsWithChildren } from 'react'
 
-import { loadOnce } from '../../../runtime/cluster/task-queue'
+import type { WrongAnswer } from '../../../linearizability/wrong-answers'
 import { usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
-import { useWrongAnswers } from '../verdicts/use-client-verdict'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { constantStore, useScene, useSceneSource } from '../scene/SceneProvider'
 import { scenarioCommands } from './client-requests'
 import { commandViewOf, type CommandView } from './command-view'
 import { useCommands } from './use-commands'
@@ -21,9 +21,12 @@ export function useShownCommands(): readonly CommandView[] | null {
   return useContext(CommandsContext)
 }
 
+const noWrongAnswers = constantStore<readonly WrongAnswer[]>([])
+
 /** Returns a function that tells whether a command's answer has turned out to be wrong. */
 export function useIsWrong(): (view: CommandView) => boolean {
-  const answers = useWrongAnswers()
+  const run = useScene((scene) => scene.run)
+  const answers = useFrameStore(run?.wrongAnswers ?? noWrongAnswers, (all) => all)
   const { wrongClients = [] } = usePicture()
   return ({ client, serial, event, wrongWord }) => {
     const isAnsweredWrong = answers.some(
@@ -37,24 +40,21 @@ export function useIsWrong(): (view: CommandView) => boolean {
 }
 
 function useCommandViews(): readonly CommandView[] | null {
-  const { cluster, clusterStore } = useStores()
+  const source = useSceneSource()
   const spec = usePicture()
-  const ofScenario = useDataStore(clusterStore, ({ world, recent }) =>
+  const ofScenario = useDataStore(source, ({ world, recent }) =>
     world === null
       ? []
       : scenarioCommands({ world, recent }).map((one) => commandViewOf(one, world, spec)),
   )
-  // The commands of the page's clients are read from the run, which takes a moment and code that a lesson doesn't need.
-  const loadReader = useMemo(
-    () => loadOnce(async () => (await import('./page-commands')).pageCommandReader(cluster)),
-    [cluster],
-  )
+  // The commands of the page's clients are read from the run, which takes a moment.
   const readViews = useCallback(async () => {
-    const read = await loadReader()
-    // The store may have moved on since the last render, and the world must be one of the shown branch.
-    const { world } = clusterStore.getState()
-    return world === null ? [] : (await read(world)).map((one) => commandViewOf(one, world, spec))
-  }, [clusterStore, loadReader, spec])
-  const ofPage = useCommands(readViews)
+    const read = await source.getState().run?.loadCommandReader()
+    // The scene may have moved on since the last render, and the world must be one of the shown branch.
+    const { world } = source.getState()
+    if (world === null || read === undefined) return []
+    return (await read(world)).map((one) => commandViewOf(one, world, spec))
+  }, [source, spec])
+  const ofPage = useCommands(source, readViews)
   return ofPage && [...ofScenario, ...ofPage]
 }

@@ -3,12 +3,12 @@ import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { lastPosition, termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
 import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
 import { commandId, operationOf } from '../../../core/server/sent-command'
-import type { ClusterState } from '../../../playground/store/cluster-store'
+import type { RecentState } from '../../../core/world/recent-steps'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { currentLeaderOf, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { isOverruled } from '../logs/log-view'
-import type { CommandState } from './command-view'
+import type { CommandState } from '../scene/run-reader'
 import { commandsIn, committedIndexOf, isInSomeLog } from './command-entries'
 import { ownTermObstacle } from './command-obstacle'
 
@@ -27,7 +27,7 @@ interface LastRequest extends Pick<
 
 /** By the id of the command, in the order in which they were sent. */
 type Requests = ReadonlyMap<string, LastRequest>
-type Recent = Pick<ClusterState, 'recent'>
+type Recent = Pick<RecentState, 'recent'>
 
 /** The most requests that are remembered, and how many of those that have their answer still matter. */
 const maxRequests = 8

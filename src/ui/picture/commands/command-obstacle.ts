@@ -1,19 +1,30 @@
 import { canSend } from '../../../core/explain/contact'
 import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
+import type { Operation } from '../../../core/kv/operation'
 import { entries } from '../../../core/lib/persistent-map'
 import { readRules, type ReadMode, type ServerId } from '../../../core/raft/index'
 import { commandId } from '../../../core/server/sent-command'
 import type { World } from '../../../core/world/world'
+
+import type { CommandState } from '../scene/run-reader'
 import { commandsIn } from './command-entries'
-import type { SentCommand } from './command-history'
 
 /**
  * What keeps a server from answering a command, or null. Too few voters are the reason only if the leader needs them:
  * not for an entry that it has committed, and not for a read that it answers by itself.
  */
 export function whyNoAnswer(
-  { id, client, serial, operation, readMode }: SentCommand,
+  {
+    id,
+    client,
+    serial,
+    operation,
+    readMode,
+  }: Pick<CommandState, 'client' | 'serial' | 'readMode'> & {
+    readonly id: string
+    readonly operation: Operation
+  },
   asked: ServerId | null,
   world: World,
   form: 'brief' | 'full',

@@ -1,44 +1,14 @@
-import type { ClientResult } from '../../../core/client/client'
 import { canSend, canTalk } from '../../../core/explain/contact'
 import type { Operation } from '../../../core/kv/operation'
 import { get } from '../../../core/lib/persistent-map'
-import { logIndex, termAt, type ReadMode, type ServerId } from '../../../core/raft/index'
+import { logIndex, termAt } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import { committedLog } from '../../../core/world/committed'
 import type { World } from '../../../core/world/world'
 import { showsSerials, type PictureSpec } from '../../parts/picture-context'
+import type { CommandState } from '../scene/run-reader'
 import { answerText, requestText } from './client-texts'
 import { forwardedTo, forwardObstacle } from './command-obstacle'
-
-/** What is known of a command at one moment, whether a scenario or the page has sent it. */
-export interface CommandState {
-  readonly client: string
-  readonly serial: number
-  /** Null if the client asks for a session. */
-  readonly operation: Operation | null
-  /** Null for a write. */
-  readonly readMode: ReadMode | null
-  /** The story's number for a read that overlaps with equal ones. */
-  readonly ordinal?: number
-  /** What keeps its server from answering, in brief. */
-  readonly obstacle: string | null
-  /** The server that it goes to. */
-  readonly server: ServerId | null
-  /** Null while the client waits. */
-  readonly result: ClientResult | null
-  /** The index at which it is committed. */
-  readonly index: number | null
-  /** Whether its entry was replaced, and no log has another. */
-  readonly isReplaced: boolean
-  /** Whether the result is unknown although the last try was refused. */
-  readonly isRetryRefused?: boolean
-  /** Whether it was confirmed, and another entry is committed in its place. Known only in scenarios. */
-  readonly isLost?: boolean
-  /** The event of the answer, where a serial number may be answered twice. */
-  readonly event: number | null
-  /** The event at which the client stopped waiting. */
-  readonly endEvent: number | null
-}
 
 /** A command and its outcome, as the stage writes them. */
 export interface CommandView extends CommandState {

@@ -1,15 +1,17 @@
 import type { World } from '../../../core/world/world'
-import { useStores } from '../../parts/stores'
 import { useLastLoaded } from '../../parts/use-async'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useFrameStore, type ReadableStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../logs/log-view'
 
 /**
  * What `read` finds in the run about the commands of the page's clients. It reads again whenever they may have changed,
  * and the last result stays meanwhile. Null until the first one has come.
  */
-export function useCommands<T>(read: () => Promise<readonly T[]>): readonly T[] | null {
-  const causes = useFrameStore(useStores().clusterStore, ({ world }) => causesIn(world), logRestMs)
+export function useCommands<T>(
+  shown: ReadableStore<{ readonly world: World | null }>,
+  read: () => Promise<readonly T[]>,
+): readonly T[] | null {
+  const causes = useFrameStore(shown, ({ world }) => causesIn(world), logRestMs)
   const found = useLastLoaded([read, causes], async () => {
     // The commands of a former cluster must not come back with the first new one.
     if (causes.length === 0) return null

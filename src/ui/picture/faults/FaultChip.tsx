@@ -1,5 +1,5 @@
 import { count } from '../../../core/explain/words'
-import type { ActiveFault } from '../../actions/active-faults'
+import type { ActiveFault } from '../../../core/explain/active-faults'
 import styles from './FaultChip.module.css'
 
 export interface FaultChipProps {

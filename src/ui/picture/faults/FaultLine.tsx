@@ -1,6 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 
-import type { ActiveFault } from '../../actions/active-faults'
+import type { ActiveFault } from '../../../core/explain/active-faults'
 import { chipText, type FaultChipProps, type FaultSummaryProps } from './FaultChip'
 import styles from './FaultChip.module.css'
 

@@ -2,7 +2,7 @@ import { peerName } from '../../../core/explain/words'
 import { isCut, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
-import { ruleWords } from '../../actions/active-faults'
+import { ruleWords } from '../../../core/explain/active-faults'
 
 /** The faults of both directions of a link, for screen readers. A direction that is cut has no others. */
 export function faultLines({ links }: World, a: Peer, b: Peer): readonly string[] {

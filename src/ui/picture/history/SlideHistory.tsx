@@ -1,15 +1,11 @@
-import type { ReactNode } from 'react'
-
-import type { World } from '../../../core/world/world'
-import type { Debugger } from '../../../playground/debug/debugger'
+import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import { usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
 import { useSize } from '../../parts/use-size'
+import { useHistory } from './use-history'
 import styles from './History.module.css'
 import { elementOf } from './element-of'
 import { chartOf, firstColumn } from './history-chart'
 import { drawHistory } from './history-drawing'
-import { historyAt, useHistory } from './use-history'
 import { WholeHistory } from './WholeHistory'
 
 const columns = 12
@@ -19,15 +15,11 @@ const minHeightForBands = 260
 const wholeWidth = { min: 350, paper: 440, max: 520 }
 
 /** The history up to the moment that a lesson shows. It has no controls, and fills its box. */
-export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
-  const { clusterStore } = useStores()
+export function SlideHistory() {
   const [box, size] = useSize<HTMLDivElement>()
   const { parts, isAsking } = usePicture()
   const isAlone = !parts.has('ring') && !parts.has('logs')
-  const shown = useHistory(
-    isAlone ? 'asDrawn' : 'upToMoment',
-    isLive ? null : clusterStore.getState().world,
-  )
+  const shown = useHistory(isAlone ? 'asDrawn' : 'upToMoment')
   if (shown !== null && size !== null && isAlone) {
     const width = Math.min(wholeWidth.max, Math.max(wholeWidth.min, size.width / 1.5))
     return (
@@ -61,8 +53,7 @@ export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
   )
 }
 
-/** The history that led to a world, for a printed question about it. */
-export async function historyOnPaper(cluster: Debugger, world: World): Promise<ReactNode> {
-  const history = await historyAt(cluster, world)
-  return history && <WholeHistory history={history} isAsking width={wholeWidth.paper} />
+/** A history for a printed question about it. */
+export function HistoryOnPaper({ history }: { readonly history: ExplainedHistory }) {
+  return <WholeHistory history={history} isAsking width={wholeWidth.paper} />
 }

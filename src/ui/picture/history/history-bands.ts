@@ -1,15 +1,7 @@
 import { countThrough, between } from '../../../playground/story/timeline/event-list'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { slice, type List } from '../../../core/lib/persistent-list'
-
-/** A leadership or a fault, from one event to another. Either may be infinite. */
-export interface Band {
-  readonly label: string
-  /** A leader's term; null for a fault. */
-  readonly term: number | null
-  readonly start: number
-  readonly end: number
-}
+import type { Band } from '../scene/run-reader'
 
 /** The leaders and faults between two events. */
 export function bandsOf({ lanes, cuts, marks }: Timeline, from: number, until: number): Band[] {

@@ -4,7 +4,8 @@ import { append, emptyList } from '../../../core/lib/persistent-list'
 import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import type { HistoryOperation } from '../../../linearizability/history'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
-import { bandsOf, type Band } from './history-bands'
+import type { Band } from '../scene/run-reader'
+import { bandsOf } from './history-bands'
 import { chartOf, defaultFilter, defaultZoom, firstColumn, type Chart } from './history-chart'
 
 function read(key: string, invokedAt: number, at: number | null, client = 'A'): HistoryOperation {

@@ -1,7 +1,7 @@
 import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import { initialClient, type HistoryOperation } from '../../../linearizability/history'
 import { returnOf } from '../../../linearizability/value-origin'
-import type { Band } from './history-bands'
+import type { Band } from '../scene/run-reader'
 
 export type HistoryFilter = 'all' | 'contradiction' | `key:${string}`
 

@@ -8,7 +8,7 @@ import { describeOperation } from '../../../core/kv/spelling'
 import { ellipsize } from '../../../core/lib/printable'
 import { type Shape, shape } from '../../parts/files/svg-file'
 import { failures } from '../commands/client-texts'
-import type { Band } from './history-bands'
+import type { Band } from '../scene/run-reader'
 import type { Bar, Chart } from './history-chart'
 
 interface Viewport {

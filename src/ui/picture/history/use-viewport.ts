@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 
 import type { ExplainedHistory } from '../../../linearizability/explain-history'
-import type { Band } from './history-bands'
+import type { Band } from '../scene/run-reader'
 import {
   chartOf,
   defaultFilter,

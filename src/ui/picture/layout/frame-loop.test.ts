@@ -1,10 +1,8 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 
-import { emptyClusterState, type ClusterState } from '../../../playground/store/cluster-store'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { createViewStore } from '../../../playground/store/selection-store'
-import type { Stores } from '../../parts/stores'
+import { sceneOf, type Scene } from '../scene/scene'
 import { worldRing } from '../stage/world/world-ring'
 import { createFrameLoop } from './frame-loop'
 
@@ -17,7 +15,11 @@ afterEach(() => {
 /** A stage with one part that is drawn every 100 ms, in a browser with a frame every 10 ms. */
 function openStage(perMille: number) {
   const world = { ...sampleWorld(), perMille }
-  const store = createStore<ClusterState>(() => ({ ...emptyClusterState, world }))
+  const store = createStore<Scene>((_, get) => ({
+    ...sceneOf(world, []),
+    isPast: false,
+    now: () => (get().isPast ? 0 : performance.now() * (get().world?.perMille ?? 0)),
+  }))
   const seen = { frames: 0, draws: 0 }
   let observe: (changes: readonly { isIntersecting: boolean }[]) => void = vi.fn()
   vi.stubGlobal('requestAnimationFrame', (callback: () => void) => {
@@ -28,17 +30,7 @@ function openStage(perMille: number) {
     observe = callback
     return { observe() {}, disconnect() {} }
   })
-  const worldNow = () => {
-    const shown = store.getState()
-    return shown.present === null ? performance.now() * (shown.world?.perMille ?? 0) : 0
-  }
-  const loop = createFrameLoop(
-    worldRing({
-      cluster: { worldNow },
-      clusterStore: store,
-      viewStore: createViewStore({}),
-    } as Stores),
-  )
+  const loop = createFrameLoop(worldRing(store, { select() {}, toggle() {} }))
   loop.add(() => seen.draws++, 100)
   const stop = loop.start({} as Element)
   onTestFinished(stop)
@@ -76,7 +68,7 @@ it('sleeps while time is paused, and wakes for a new world and for play', () => 
 
 it('sleeps in a past moment at which time was running', () => {
   const { world, store, second } = openStage(50)
-  store.setState((state) => ({ world: { ...world }, present: state }))
+  store.setState({ world: { ...world }, isPast: true })
   expect(second()).toEqual({ frames: 1, draws: 1 })
 })
 

@@ -1,6 +1,6 @@
 import type { ServerId } from '../../../core/raft/index'
 import type { Peer } from '../../../core/server/messages'
-import type { Spot } from '../../../playground/store/selection-store'
+
 import type { Size } from '../../parts/use-size'
 import { between, distance, laneAlong, linkLine, reversed, type Lane, type Point } from './lane'
 import { fontFor, haloRoom, layoutRing } from './ring'
@@ -37,6 +37,9 @@ export interface Link {
   readonly a: ServerId
   readonly b: ServerId
 }
+
+/** A place on the stage as a part of its width and height, so that it fits every size of it. */
+type Spot = Point
 
 export type Moved = Readonly<Record<string, Spot>>
 

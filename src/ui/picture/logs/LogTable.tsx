@@ -8,7 +8,7 @@ import {
 } from 'react'
 
 import { logIndex, serverId } from '../../../core/raft/index'
-import type { Selection } from '../../../playground/store/selection-store'
+import type { Selection } from '../../../runtime/recording/shared-run'
 import { rem } from '../../parts/text-scale'
 import type { Size } from '../../parts/use-size'
 import styles from './LogGrid.module.css'
@@ -45,7 +45,7 @@ export interface LogTableProps extends TableProps, ComponentProps<'section'> {
 
 /**
  * The one drawing of logs: aligned by index, and as large as their box allows. Only the visible columns are drawn, so the
- * length of a log doesn't matter. It reads no store.
+ * length of a log doesn't matter.
  */
 export function LogTable({
   modelIn,

@@ -5,6 +5,7 @@ import {
   useState,
   type ComponentProps,
   type RefObject,
+  type ComponentType,
 } from 'react'
 import { createPortal } from 'react-dom'
 
@@ -12,67 +13,53 @@ import { messageTitle } from '../../../core/explain/messages'
 import { peerName } from '../../../core/explain/words'
 import { get } from '../../../core/lib/persistent-map'
 import type { MessageId } from '../../../core/server/messages'
-import { select } from '../../../playground/store/selection-store'
 import type { InFlight, World } from '../../../core/world/world'
-import { useStage } from '../layout/stage-context'
-import { offerOf } from '../../actions/action'
-import { ActionButton } from '../../actions/ActionButton'
-import { messageActions } from '../../actions/message-actions'
-import { isTimePaused } from '../../actions/paused'
-import { usePerform } from '../../actions/use-perform'
 import { CloseButton } from '../../parts/Icon'
-import panel from '../../parts/Panel.module.css'
+
 import { usePicture, usualSpec } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
-import { usePolled } from '../../parts/use-polled'
-import { useRequest } from '../../parts/use-request'
+import { useGestures, useScene } from '../scene/SceneProvider'
 import { MessageBody } from './MessageBody'
 import styles from './MessageCard.module.css'
-import { cardStore } from './card-store'
-import { sendAndClose } from './catch-message'
 import { receiverOf, summaryOf } from './comparison'
 import { flightAt } from './looked-at'
-import { progressText } from './progress-text'
-import { useCatching } from './use-catching'
 
 interface MessageCardProps {
   /** The stage's layer of messages. */
   readonly layer: HTMLElement
+  /** Whether the servers run another Raft than ours, so that the card can't foresee their answer. */
+  readonly isOtherRaft?: boolean
+  /** A page's tools for the message, beside its name and below its fields. */
+  readonly Head?: ComponentType<ShownMessage>
+  readonly Foot?: ComponentType<ShownMessage>
+  /** Reports the message whose card opens, and null when it closes. */
+  readonly onShown?: (id: MessageId | null) => void
 }
 
-/** Lets the user catch a message on the stage, and shows the card of the selected one. */
-export function MessageCard({ layer }: MessageCardProps) {
-  const { viewStore, clusterStore } = useStores()
-  const { look, parts, kind } = usePicture()
-  const { isOnSlide } = useStage()
-  // Lessons and the first page follow a script, puzzles have their own moves, and a framed recording is only read.
-  const canDrop = useFrameStore(viewStore, ({ route: { page, isPresenting } }) => {
-    return (
-      page === 'sandbox' || (page === 'debug' && (isPresenting || (kind === 'run' && !isOnSlide)))
-    )
-  })
-  const id = useFrameStore(viewStore, ({ selection }) =>
-    selection?.type === 'message' ? selection.id : null,
-  )
+export interface ShownMessage {
+  readonly world: World
+  readonly flight: InFlight
+  readonly isGone: boolean
+}
+
+/** The card of the selected message. */
+export function MessageCard(props: MessageCardProps) {
+  const { look, parts } = usePicture()
+  const id = useScene(({ selection }) => (selection?.type === 'message' ? selection.id : null))
   // The message that a lesson looks at has the card of the part `fields`, or none.
-  const lookedAt = useFrameStore(clusterStore, ({ world }) => world && flightAt(look, world)?.id)
-  const isOff = useFrameStore(cardStore, (card) => card.isOff)
-  useCatching(canDrop ? layer : null)
+  const lookedAt = useScene(({ world }) => world && flightAt(look, world)?.id)
   // A picture that is drawn for paper or a file has no card.
-  if (id === null || layer.closest('[inert]') !== null) return null
-  if (isOff || id === lookedAt || !parts.has('terms')) return null
-  return <Selected key={id} id={id} layer={layer} canDrop={canDrop} />
+  if (id === null || props.layer.closest('[inert]') !== null) return null
+  if (id === lookedAt || !parts.has('terms')) return null
+  return <Selected key={id} {...props} id={id} />
 }
 
 interface SelectedProps extends MessageCardProps {
   readonly id: MessageId
-  readonly canDrop: boolean
 }
 
 /** The card closes when its message is gone, unless time is running: then the user had no chance to read it. */
 function Selected(props: SelectedProps) {
-  const world = useFrameStore(useStores().clusterStore, (state) => state.world)
+  const world = useScene((scene) => scene.world)
   const flying = world === null ? undefined : get(world.inFlight, props.id)
   const [kept, setKept] = useState(flying)
   const flight = flying ?? (world?.perMille === 0 ? undefined : kept)
@@ -87,30 +74,18 @@ function dockOf(layer: HTMLElement): Element {
   return layer.closest('main, [data-slide]')?.querySelector('[data-dock]') ?? document.body
 }
 
-interface CardProps extends SelectedProps {
-  readonly world: World
-  readonly flight: InFlight
-  readonly isGone: boolean
-}
-
-function Card({ id, layer, canDrop, world, flight, isGone }: CardProps) {
-  const stores = useStores()
-  const { perform } = usePerform('notice')
-  const isPaused = useFrameStore(stores.clusterStore, isTimePaused)
-  // The stories of Figure 2 are runs of another Raft, whose answer the core can't foresee.
-  const isOtherRaft = useFrameStore(stores.viewStore, ({ route }) => route.page === 'figure2Run')
-  const { run } = useRequest('notice')
+function Card(props: SelectedProps & ShownMessage) {
+  const { id, layer, isOtherRaft = false, Head, Foot, onShown, world, flight, isGone } = props
+  const { select } = useGestures()
   const card = useRef<HTMLElement>(null)
   const { from, to, message } = flight
-  const target = { world, id, isPaused }
-  const drop = canDrop ? offerOf(messageActions.drop, target) : null
   useKeyboardFocus(card, layer)
   useEffect(() => {
     card.current?.scrollIntoView({ block: 'nearest' })
-    cardStore.setState({ id })
-    return () => cardStore.setState({ id: null })
-  }, [id])
-  const close = () => select(stores.viewStore, null)
+    onShown?.(id)
+    return () => onShown?.(null)
+  }, [id, onShown])
+  const close = () => select(null)
   return (
     <section ref={card} className={styles.card} aria-label="Selected message" tabIndex={-1}>
       <div className={styles.head}>
@@ -121,31 +96,14 @@ function Card({ id, layer, canDrop, world, flight, isGone }: CardProps) {
           </span>
           {isGone && ', no longer in flight'}
         </p>
-        {drop?.whyNot === null && (
-          <ActionButton
-            aria-label={`${drop.label} this message`}
-            offer={drop}
-            perform={({ requests }) => run(() => sendAndClose(stores, requests))}
-          />
-        )}
+        {Head && <Head {...{ world, flight, isGone }} />}
         <CloseButton className={styles.close} label="Close the card" onClick={close} />
       </div>
       <Content
         message={message}
         receiver={isGone || isOtherRaft ? null : receiverOf(flight, world)}
       />
-      {canDrop && (
-        <div className={styles.foot}>
-          {!isGone && <Progress flight={flight} />}
-          {isPaused && (
-            <div className={panel.actions}>
-              {pausedActions.map((action, place) => (
-                <ActionButton key={place} offer={offerOf(action, target)} perform={perform} />
-              ))}
-            </div>
-          )}
-        </div>
-      )}
+      {Foot && <Foot {...{ world, flight, isGone }} />}
     </section>
   )
 }
@@ -171,20 +129,6 @@ function Content({ message, receiver }: ComponentProps<typeof MessageBody>) {
     </div>
   )
 }
-
-/** Polled, because time passes between events. */
-function Progress({ flight }: { readonly flight: InFlight }) {
-  const { cluster } = useStores()
-  const now = usePolled(() => cluster.worldNow(), 100)
-  return <p className={styles.progress}>Progress: {progressText(flight, now)}</p>
-}
-
-/** What else can happen to the message while time is paused. */
-const pausedActions = [
-  messageActions.deliver,
-  messageActions.holdOrRelease,
-  messageActions.duplicate,
-]
 
 /** If the message was selected with a key, the focus moves to the card, and afterwards back to the stage. */
 function useKeyboardFocus(card: RefObject<HTMLElement | null>, layer: HTMLElement): void {

@@ -2,8 +2,7 @@ import { useMemo, useState } from 'react'
 
 import { messageTitle } from '../../../core/explain/messages'
 import { usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useScene } from '../scene/SceneProvider'
 import { MessageBody } from './MessageBody'
 import styles from './SlideMessage.module.css'
 import { lookedAt } from './looked-at'
@@ -11,8 +10,8 @@ import { lookedAt } from './looked-at'
 /** The card of the message that a lesson's step looks at. It stays after the message has arrived. */
 export function SlideMessage({ isMoving }: { readonly isMoving: boolean }) {
   const { look, isAsking } = usePicture()
-  const state = useFrameStore(useStores().clusterStore, (shown) => shown)
-  const found = useMemo(() => lookedAt(state, look), [state, look])
+  const shown = useScene(({ world, recent, lately }) => ({ world, recent, lately }))
+  const found = useMemo(() => lookedAt(shown, look), [shown, look])
   const [seen, setSeen] = useState<string | null>(null)
   // Until a motion has sent its message, the last one on that link is another.
   const isEarlier = isMoving && found?.state !== 'in flight' && found?.flight.id !== seen

@@ -1,9 +1,9 @@
+import { isArrivalOf } from '../../../core/world/recorded-step'
 import { heldIn, queueOf } from '../../../runtime/cluster/paused'
 import { chosenBy } from '../../../runtime/scenario/language/pattern'
 import type { Target } from '../../../runtime/scenario/language/syntax'
-import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { InFlight, World } from '../../../core/world/world'
-import { isArrivalOf } from '../../../playground/debug/moves/find-message'
+import type { Scene } from '../scene/scene'
 import { receiverOf, type Receiver } from './comparison'
 
 /** The message that a lesson speaks of. */
@@ -16,7 +16,7 @@ export interface LookedAt {
 
 /** The oldest such message in flight, or else the last one that was. */
 export function lookedAt(
-  { world, recent, lately }: Pick<ClusterState, 'world' | 'recent' | 'lately'>,
+  { world, recent, lately }: Pick<Scene, 'world' | 'recent' | 'lately'>,
   look: Target | null,
 ): LookedAt | null {
   if (world === null) return null

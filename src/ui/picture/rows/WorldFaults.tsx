@@ -3,13 +3,13 @@ import { useContext } from 'react'
 import { isJoint } from '../../../core/raft/index'
 import { partitionOf } from '../../../core/world/partition'
 import { configurationIn, halvesOf } from '../../../core/world/queries'
-import { activeFaults } from '../../actions/active-faults'
+import { activeFaults } from '../../../core/explain/active-faults'
 import { isLesson, usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
 import { FaultLine, type FaultChips } from '../faults/FaultLine'
 import { StepContext } from '../layout/stage-context'
 import { logRestMs } from '../logs/log-view'
+import { useSceneSource } from '../scene/SceneProvider'
 import { HalvesKey } from '../stage/Halves'
 import { withLinkLabels } from '../stage/world/use-world-ring'
 
@@ -21,7 +21,7 @@ export function WorldFaults({ room, ...chips }: FaultChips & { readonly room: nu
   const spec = usePicture()
   const { before } = useContext(StepContext)
   const { faults, halves, isHealed } = useDataStore(
-    useStores().clusterStore,
+    useSceneSource(),
     ({ world }) => {
       if (world === null) return { faults: [], halves: [], isHealed: false }
       const configuration = configurationIn(world)

@@ -1,20 +1,19 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 
 import type { ServerId } from '../../../core/raft/index'
 import { isLesson, usePicture } from '../../parts/picture-context'
 import { roleWord, serverView } from '../../parts/server/server-view'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { createFrameLoop } from '../layout/frame-loop'
+import { useScene } from '../scene/SceneProvider'
 import { arcIntervalMs } from '../stage/server/ServerDisc'
-import { worldRing } from '../stage/world/world-ring'
+import { usePlainRing } from '../stage/world/world-ring'
 import { Role } from './Role'
 import styles from './Role.module.css'
 
 /** A server's role, with its election timer as a bar. */
 export function WorldRole({ id }: { readonly id: ServerId }) {
   const { parts } = usePicture()
-  const view = useFrameStore(useStores().clusterStore, ({ world }) => {
+  const view = useScene(({ world }) => {
     const { role = 'down', status = 'down' } = serverView(world, id) ?? {}
     return { role, status }
   })
@@ -30,10 +29,8 @@ export function WorldRole({ id }: { readonly id: ServerId }) {
 
 /** The same as the arc around the server's disc, so that the timers can be compared. */
 function TimerBar({ id }: { readonly id: ServerId }) {
-  const stores = useStores()
-  const ring = useMemo(() => worldRing(stores), [stores])
-  const longest = useFrameStore(
-    stores.clusterStore,
+  const ring = usePlainRing()
+  const longest = useScene(
     ({ world }) => world?.servers[id]?.server?.raft.options.electionTimeoutMax ?? 0,
   )
   const [left, setLeft] = useState(() => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { Logs } from '../logs/world/Logs'
 import { inSandbox, openPicture, threeInStep } from '../testing/pictures'
-import { Rows } from './Rows'
+import { Rows } from '../../playground/screen/Rows'
 
 const openRows = (scenario: string) => openPicture(scenario, inSandbox(createElement(Rows)))
 

@@ -3,11 +3,8 @@ import { useContext } from 'react'
 import { lastIndex, serverId } from '../../../core/raft/index'
 import { logOf, serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { windowsStore } from '../../../playground/store/cluster-store'
 import { usePicture } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
-import { useFrameStore } from '../../parts/use-frame-store'
 import type { Size } from '../../parts/use-size'
 import { ClientLines } from '../commands/ClientLines'
 import { useShownCommands } from '../commands/ShownCommands'
@@ -16,6 +13,8 @@ import { StepContext } from '../layout/stage-context'
 import { logRestMs } from '../logs/log-view'
 import type { Grid } from '../logs/use-grid'
 import type { RowParts } from '../logs/world/Logs'
+import { standsStill } from '../scene/scene'
+import { useScene, useSceneSource } from '../scene/SceneProvider'
 import { serverWords } from '../stage/world/server-words'
 import { WorldFaults } from './WorldFaults'
 import { WorldRole } from './WorldRole'
@@ -31,14 +30,10 @@ interface RowOptions {
 /** What the rows of a slide tell of the shown moment, besides their logs. */
 export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowParts {
   const { hasLogs = true } = options
-  const { clusterStore } = useStores()
   const spec = usePicture()
   const words = useRowWords()
   // A written lesson shows empty logs to say that they are empty.
-  const isEmpty = useFrameStore(
-    clusterStore,
-    ({ world }) => spec.kind !== 'writtenLesson' && !hasEntries(world),
-  )
+  const isEmpty = useScene(({ world }) => spec.kind !== 'writtenLesson' && !hasEntries(world))
   const commands = useShownCommands()?.length ?? 0
   const roleOf = hasLogs && !isEmpty ? undefined : (id: string) => <WorldRole id={serverId(id)} />
   // A lesson that hides the ring also hides its faults and clients.
@@ -66,21 +61,17 @@ export function useRowParts(chips: FaultChips, options: RowOptions = {}): RowPar
 
 /** What each row says about its server. */
 export function useRowWords(): RowParts['words'] {
-  const { clusterStore } = useStores()
   const spec = usePicture()
   const step = useContext(StepContext)
-  useFrameStore(windowsStore, ({ servers }) => servers)
+
   // While time runs, the words are drawn as often as the logs.
-  const isRunning = useFrameStore(
-    clusterStore,
-    ({ world, present }) => present === null && world?.perMille !== 0,
-  )
+  const isRunning = useScene((scene) => !standsStill(scene))
   return useDataStore(
-    clusterStore,
-    ({ world, lost }) =>
+    useSceneSource(),
+    ({ world, lost, inWindows }) =>
       Object.fromEntries(
         serversOf(world).flatMap((id) =>
-          world === null ? [] : [[id, serverWords(id, { world, spec, step, lost })]],
+          world === null ? [] : [[id, serverWords(id, { world, spec, step, lost, inWindows })]],
         ),
       ),
     isRunning ? logRestMs : 0,

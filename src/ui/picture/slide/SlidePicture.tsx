@@ -1,11 +1,13 @@
-import { Fragment, type ReactNode } from 'react'
+import { Fragment, use, type ReactNode, type ComponentType } from 'react'
 
+import type { World } from '../../../core/world/world'
 import { ClientLines } from '../commands/ClientLines'
 import { ShownCommands } from '../commands/ShownCommands'
 import { FaultChip, FaultCount } from '../faults/FaultChip'
+import { StepContext } from '../layout/stage-context'
 import { useRowParts } from '../rows/use-row-parts'
 import { WorldFaults } from '../rows/WorldFaults'
-import { Logs } from '../logs/world/Logs'
+import { Logs, type LogsProps } from '../logs/world/Logs'
 import { Region, lazy } from '../../parts/Region'
 import {
   PictureContext,
@@ -14,15 +16,11 @@ import {
   type Parts,
   type PictureSpec,
 } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
-import { WorldColours } from '../../parts/TermColours'
+import { useScene } from '../scene/SceneProvider'
+import { WorldColours } from '../scene/WorldColours'
 import { PictureKey } from '../stage/world/PictureKey'
 import { SlideStage, SlideStep } from '../stage/world/WorldStage'
 import styles from './SlidePicture.module.css'
-
-// A written lesson doesn't need the story of a run.
-const StepMarks = lazy(async () => (await import('../stage/world/StepMarks')).StepMarks)
-const LogGrid = lazy(async () => (await import('../logs/world/LogGrid')).LogGrid)
 
 const SlideHistory = lazy(async () => (await import('../history/SlideHistory')).SlideHistory)
 
@@ -40,14 +38,23 @@ export function preloadPictures(): void {
 
 export type PictureView = 'ring' | 'logs' | 'both' | 'none'
 
+export interface StoryParts {
+  /** Provides the `StepContext`. */
+  readonly Marks: ComponentType<{ readonly children: ReactNode }>
+  /** Logs that mark the changes of the story's step, or those `since` a world. */
+  readonly Logs: ComponentType<
+    Pick<LogsProps, 'size' | 'showsTerms' | 'told'> & { readonly since?: World | null | undefined }
+  >
+}
+
 interface SlidePictureProps {
   readonly spec?: PictureSpec | undefined
   /** By default, as the spec says. */
   readonly view?: PictureView | undefined
   /** Whether a view `ring` has no room for rows, or is to have none. */
   readonly isRingAlone?: boolean | undefined
-  /** Whether the stores follow a cluster, and are not those of a still. */
-  readonly isLive?: boolean
+  /** The parts that follow a run's story as it is told. Without them, the scene has the story's step. */
+  readonly story?: StoryParts | undefined
   /** Whether the step's motion is being played. */
   readonly isMoving?: boolean | undefined
   /** Rows to show instead of the cluster's. */
@@ -56,7 +63,7 @@ interface SlidePictureProps {
 
 /** The ring and the rows, as large as their box allows: side by side, or in an upright box one above the other. */
 export function SlidePicture(props: SlidePictureProps) {
-  const { spec = usualSpec, view = viewOf(spec.parts), isLive = false } = props
+  const { spec = usualSpec, view = viewOf(spec.parts) } = props
   if (view === 'none') return null
   const alone = (className: string | undefined, name: string, drawing: ReactNode) => (
     <div className={className} data-slide>
@@ -69,12 +76,12 @@ export function SlidePicture(props: SlidePictureProps) {
   if (parts.has('history') && !parts.has('ring') && !parts.has('logs'))
     return (
       <PictureContext value={spec}>
-        {alone(styles.picture, insetNames.history, <SlideHistory isLive={isLive} />)}
+        {alone(styles.picture, insetNames.history, <SlideHistory />)}
       </PictureContext>
     )
   if (supposition !== undefined)
     return alone(styles.box, 'The supposed leader', <SupposedLeader {...{ supposition, spec }} />)
-  const Marks = followsStory(spec) ? StepMarks : Fragment
+  const Marks = (followsStory(spec) ? props.story?.Marks : undefined) ?? Fragment
   return (
     <WorldColours>
       <PictureContext value={spec}>
@@ -102,7 +109,7 @@ const chips = { Chip: FaultChip, Summary: FaultCount }
 
 /** The ring, the rows and an inset. */
 function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureView, 'none'> }) {
-  const { view, isLive = false, isMoving = false } = props
+  const { view, isMoving = false } = props
   const spec = usePicture()
   const inset = insetOf(spec)
   const hasRows = view !== 'ring' || props.isRingAlone !== true
@@ -132,6 +139,7 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
           <Region name="The logs">
             {props.rows ?? (
               <SlideRows
+                story={props.story}
                 hasLogs={view !== 'ring'}
                 showsTerms={view === 'logs' || inset === 'fields'}
               />
@@ -143,7 +151,7 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
         <div className={styles.inset}>
           <Region name={insetNames[inset]} isSmall>
             {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
-            {inset === 'history' && <SlideHistory isLive={isLive} />}
+            {inset === 'history' && <SlideHistory />}
           </Region>
         </div>
       )}
@@ -151,18 +159,30 @@ function Drawings(props: SlidePictureProps & { readonly view: Exclude<PictureVie
   )
 }
 
+interface SlideRowsProps extends Pick<SlidePictureProps, 'story'> {
+  readonly hasLogs: boolean
+  readonly showsTerms: boolean
+}
+
 /** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
-function SlideRows({ hasLogs, showsTerms }: Readonly<Record<'hasLogs' | 'showsTerms', boolean>>) {
+function SlideRows({ story, hasLogs, showsTerms }: SlideRowsProps) {
   const told = useRowParts(chips, { hasLogs })
   const spec = usePicture()
-  const { before = spec.before } = useStores()
-  if (before === undefined || followsStory(spec))
-    return <LogGrid size="slide" showsTerms={showsTerms} since={before} told={told} />
-  return <Logs size="slide" showsTerms={showsTerms} before={before} told={told} />
+  const around = use(StepContext)
+  const { before = spec.before, step } = useScene((scene) => ({
+    before: scene.before,
+    step: scene.story,
+  }))
+  const logs = { size: 'slide', showsTerms, told } as const
+  if (before !== undefined && !followsStory(spec)) return <Logs {...logs} before={before} />
+  if (story !== undefined) return <story.Logs {...logs} since={before} />
+  const { subject, before: ofStory } = step ?? around
+  const followed = subject?.type === 'entry' ? subject.index : undefined
+  return <Logs {...logs} before={before ?? ofStory} followed={followed} />
 }
 
 /** Whether a lesson's picture shows the votes, copies and lost messages of its recording's story. They could answer a question. */
-function followsStory({ kind, hasQuestion }: PictureSpec): boolean {
+export function followsStory({ kind, hasQuestion }: PictureSpec): boolean {
   return kind === 'recordedLesson' && hasQuestion !== true
 }
 

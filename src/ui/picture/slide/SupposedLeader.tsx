@@ -10,10 +10,9 @@ import { logOf } from '../../../core/world/queries'
 import type { Supposition } from '../../../runtime/scenario/language/syntax'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import type { PictureSpec } from '../../parts/picture-context'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
 import { EntryCell } from '../logs/EntryCell'
 import { commandText, fitText, maxCommandLength } from '../logs/log-texts'
+import { useScene } from '../scene/SceneProvider'
 import styles from './SupposedLeader.module.css'
 
 interface SupposedLeaderProps {
@@ -26,7 +25,7 @@ interface SupposedLeaderProps {
  * has a solid line. The leader L, its voters and its log are only supposed, and have dotted lines.
  */
 export function SupposedLeader({ supposition, spec }: SupposedLeaderProps) {
-  const world = useFrameStore(useStores().clusterStore, (state) => state.world)
+  const world = useScene((scene) => scene.world)
   const { server, index } = supposition.entry
   const logs = Object.values(world?.servers ?? {}).map((slot) => ({
     id: slot.id,

@@ -29,7 +29,7 @@ async function pictureOf(before: string, after = '', sentence = 'Look.') {
   const text = `show ring logs; ${before}; say "${sentence}"; ${after}`
   const lesson = parseLesson(text.replaceAll('; ', '\n'))
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
-  const state = (await rehearse(lesson)(0)).stores.clusterStore.getState()
+  const state = (await rehearse(lesson)(0)).scene
   const world = state.world ?? expect.fail('no world')
   const spec = specOf(lesson, 0)
   const slot = (id: string) => world.servers[serverId(id)] ?? expect.fail(`no ${id}`)

@@ -3,12 +3,12 @@ import { expect, it, onTestFinished } from 'vitest'
 
 import { parseLesson } from '../../../course/lesson/lesson'
 import { rehearse } from '../../course/player/rehearsal'
+import { SceneProvider } from '../scene/SceneProvider'
 import '../../parts/tokens.css'
-import { StoresContext } from '../../parts/stores'
 import { SlidePicture } from './SlidePicture'
 import styles from './SlidePicture.module.css'
 import { specOf } from './picture-spec'
-import { showAside } from './still'
+import { showAside } from './aside'
 
 const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
 
@@ -21,7 +21,7 @@ async function draw(lines: string) {
   const picture = createElement(SlidePicture, { spec: specOf(lesson, 0) })
   const { element, remove } = await showAside(
     styles.file,
-    createElement(StoresContext, { value: (await rehearsed(0)).stores }, picture),
+    createElement(SceneProvider, { value: (await rehearsed(0)).scene }, picture),
   )
   onTestFinished(remove)
   // Text that is not displayed is left out of `innerText`.

@@ -6,11 +6,11 @@ import { findStep, parseLesson } from '../../../course/lesson/lesson'
 import { rehearse } from '../../course/player/rehearsal'
 import { sees, textOf } from '../../app/testing/open-app'
 import { find, textsOf } from '../../app/testing/read-page'
-import { StoresContext } from '../../parts/stores'
+import { SceneProvider } from '../scene/SceneProvider'
 import { SlidePicture } from './SlidePicture'
 import styles from './SlidePicture.module.css'
 import { specOf } from './picture-spec'
-import { showAside } from './still'
+import { showAside } from './aside'
 
 const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
 
@@ -28,7 +28,7 @@ async function drawStep(text: string, label: string | number): Promise<HTMLEleme
   const picture = createElement(SlidePicture, { spec: specOf(lesson, step) })
   const { element, remove } = await showAside(
     styles.file,
-    createElement(StoresContext, { value: (await rehearsed(step)).stores }, picture),
+    createElement(SceneProvider, { value: (await rehearsed(step)).scene }, picture),
   )
   onTestFinished(remove)
   return element

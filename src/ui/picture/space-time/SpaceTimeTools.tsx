@@ -4,7 +4,7 @@ import { Tool } from '../tools/Tool'
 import toolStyles from '../tools/Tools.module.css'
 import styles from './SpaceTime.module.css'
 import type { Diagram } from './space-time'
-import type { SpaceView } from './use-space-window'
+import type { SpaceView } from './use-space-view'
 
 interface ToolsProps {
   readonly model: Diagram

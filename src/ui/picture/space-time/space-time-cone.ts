@@ -1,5 +1,5 @@
 import type { MessageId } from '../../../core/server/messages'
-import type { Selection } from '../../../playground/store/selection-store'
+import type { Selection } from '../../../runtime/recording/shared-run'
 import { causesOf, effectsOf, type Causality } from './causality'
 import type { Point, SpaceTime, Standing } from './space-time'
 

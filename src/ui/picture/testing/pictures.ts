@@ -3,12 +3,13 @@ import { createElement, type ReactNode } from 'react'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { openApp, type OpenedApp } from '../../app/testing/open-app'
 import { PictureContext, usualSpec, type PictureSpec } from '../../parts/picture-context'
+import { RunScene } from '../../playground/scene/RunScene'
 import { ClientLines } from '../commands/ClientLines'
 import { ShownCommands } from '../commands/ShownCommands'
-import { Rows } from '../rows/Rows'
-import { SandboxFaults } from '../rows/SandboxFaults'
-import { Stage } from '../stage/world/Stage'
-import { StepMarks } from '../stage/world/StepMarks'
+import { Rows } from '../../playground/screen/Rows'
+import { SandboxFaults } from '../../playground/stage/SandboxFaults'
+import { Stage } from '../../playground/stage/Stage'
+import { StepMarks } from '../../playground/scene/StepMarks'
 
 type Part = PictureSpec['parts'] extends ReadonlySet<infer Name> ? Name : never
 
@@ -20,12 +21,17 @@ interface LessonPicture extends Partial<Omit<PictureSpec, 'parts'>> {
 /** Runs a scenario, and draws only this part of the picture. */
 export function openPicture(scenario: string, only: ReactNode): Promise<OpenedApp> {
   // The scenario's run needs another id than the run that it replaces.
-  return openApp('#/sandbox', { scenario, only, header: emptyHeader })
+  return openApp('#/sandbox', { scenario, only: inScene(only), header: emptyHeader })
 }
 
-/** Gives the children the current step and its commands, as the sandbox's screen does. */
+/** Gives the children the scene of the test's run, as a page does. */
+export function inScene(child: ReactNode): ReactNode {
+  return createElement(RunScene, null, child)
+}
+
+/** Gives the children the scene, the current step and its commands, as the sandbox's screen does. */
 export function inSandbox(...children: readonly ReactNode[]): ReactNode {
-  return createElement(StepMarks, null, createElement(ShownCommands, null, ...children))
+  return inScene(createElement(StepMarks, null, createElement(ShownCommands, null, ...children)))
 }
 
 export const ringAndRows = inSandbox(

@@ -3,8 +3,7 @@ import { useId, useMemo, useState } from 'react'
 import { grouped } from '../../../core/explain/words'
 import type { Timing } from '../../../runtime/sim/timing/elections'
 import { Problem } from '../../parts/Section'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useScene } from '../scene/SceneProvider'
 import styles from './Timing.module.css'
 import { TimingChart } from './TimingChart'
 import { medianWords, runsWords, timingWords } from './timing-words'
@@ -20,9 +19,8 @@ const stops = {
 
 /** How long elections take over many runs, with sliders. They begin at the election timeouts of the shown cluster. */
 export function ElectionTiming() {
-  const { clusterStore } = useStores()
-  const min = useFrameStore(clusterStore, ({ world }) => world?.options.electionTimeoutMin)
-  const max = useFrameStore(clusterStore, ({ world }) => world?.options.electionTimeoutMax)
+  const min = useScene(({ world }) => world?.options.electionTimeoutMin)
+  const max = useScene(({ world }) => world?.options.electionTimeoutMax)
   if (min === undefined || max === undefined) return null
   return <Experiment key={`${min} ${max}`} min={min / 1000} max={max / 1000} />
 }

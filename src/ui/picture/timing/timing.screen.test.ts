@@ -4,12 +4,13 @@ import { expect, it } from 'vitest'
 
 import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, one, seesTexts, textsOf } from '../../app/testing/read-page'
+import { inScene } from '../testing/pictures'
 import { ElectionTiming } from './ElectionTiming'
 import { TimingChart } from './TimingChart'
 
 it('the sliders start at the cluster’s timeouts, and the key compares them with the usual ones', async () => {
   const scenario = 'cluster S1 S2 S3\nopt electionTimeoutMin=150 electionTimeoutMax=300'
-  await openApp('#/sandbox', { scenario, only: createElement(ElectionTiming) })
+  await openApp('#/sandbox', { scenario, only: inScene(createElement(ElectionTiming)) })
   const usual = 'Timeout 150–300 ms, delay 15 ms'
   await seesTexts('[data-curve]', [usual])
   expect(attributesOf('input', 'aria-valuetext')).toEqual(['150 ms', '150 ms', '15 ms'])

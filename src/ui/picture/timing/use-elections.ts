@@ -7,7 +7,7 @@ import {
 } from '../../../runtime/cluster/live/election-thread'
 import { sampleElections, type Election, type Timing } from '../../../runtime/sim/timing/elections'
 import { IsPrintingContext } from '../../parts/printing-context'
-import { problemText } from '../../parts/use-request'
+import { problemText } from '../../parts/problem-text'
 
 /** The runs with the seeds from 1 on, as far as they have come. */
 export interface Sample {

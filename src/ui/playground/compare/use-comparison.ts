@@ -4,8 +4,8 @@ import { listedBranches, nearestTo } from '../../../playground/debug/branches/br
 import type { DebugState } from '../../../playground/debug/debugger'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { followCluster } from '../../parts/follow-cluster'
+import { problemText } from '../../parts/problem-text'
 import { useStores } from '../../parts/stores'
-import { problemText } from '../../parts/use-request'
 import type { Both } from './differences'
 import { comparisonReader, endOf, versionsOf, type Compared } from './read-comparison'
 

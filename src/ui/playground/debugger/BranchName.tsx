@@ -3,8 +3,8 @@ import { useCallback, useRef, type KeyboardEvent } from 'react'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { maxNameLength } from '../../../runtime/recording/shared-run'
 import { keyOf } from '../../parts/pressed-key'
+import { problemText } from '../../parts/problem-text'
 import { useStores } from '../../parts/stores'
-import { problemText } from '../../parts/use-request'
 import styles from './BranchesSection.module.css'
 
 interface BranchNameProps {

@@ -1,9 +1,9 @@
 import type { NextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
 import { afterMs } from '../../../runtime/cluster/task-queue'
+import { problemText } from '../../parts/problem-text'
 import { useStores } from '../../parts/stores'
 import { useAsync } from '../../parts/use-async'
-import { problemText } from '../../parts/use-request'
 import { foreseenWords } from './next-words'
 
 /** At most one simulation every 50 ms. Each takes some milliseconds, and a replay shows a new world every frame. */

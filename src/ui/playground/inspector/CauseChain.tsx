@@ -19,7 +19,7 @@ import { Problem, Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
-import { useWrongAnswers } from '../../picture/verdicts/use-client-verdict'
+import { useWrongAnswers } from '../../controls/verdicts/use-client-verdict'
 import styles from './CauseChain.module.css'
 import { useReadInBranch } from './use-event'
 

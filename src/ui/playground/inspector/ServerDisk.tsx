@@ -8,10 +8,10 @@ import { diskOf, isDiskDamaged } from '../../../core/world/disk-of'
 import type { ServerSlot } from '../../../core/world/world'
 import type { DiskDump, DiskRow } from '../../../runtime/cluster/cluster'
 import { sizeText } from '../../../runtime/recording/size-text'
+import { problemText } from '../../parts/problem-text'
 import { Fields, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { problemText } from '../../parts/use-request'
 import styles from './ServerPanel.module.css'
 
 const limits = {

@@ -4,12 +4,13 @@ import { select } from '../../../playground/store/selection-store'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { debuggerActions } from '../../actions/debugger-actions'
+import { isTimePaused } from '../../actions/paused'
 import { usePerform } from '../../actions/use-perform'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
-import { useAskedWorld } from '../../picture/logs/outlook/use-asked-world'
+
 import { Fates, Winners } from './Answers'
 import styles from './Outlook.module.css'
 import { playLoss } from './play-loss'
@@ -18,7 +19,9 @@ import { playLoss } from './play-loss'
 export function OutlookPanel() {
   const stores = useStores()
   const { viewStore } = stores
-  const world = useAskedWorld()
+  const world = useFrameStore(useStores().clusterStore, (state) =>
+    isTimePaused(state) ? state.world : null,
+  )
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const { run, isBusy, problem } = useRequest()
   const { perform } = usePerform('notice')

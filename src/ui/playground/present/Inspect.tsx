@@ -5,7 +5,7 @@ import { scrollIntoView } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { Transport } from '../transport/Transport'
-import { Verdicts } from '../../picture/verdicts/Verdicts'
+import { Verdicts } from '../../controls/verdicts/Verdicts'
 import styles from './Inspect.module.css'
 
 /** What a slide leaves out: all verdicts, the events or the selection, and the time bar. */

@@ -1,5 +1,5 @@
 import { commandHint } from '../../controls/command-bar/parse-command'
-import { CommandList } from '../../picture/commands/CommandList'
+import { CommandList } from '../../controls/commands/CommandList'
 
 const listedCommands = 30
 

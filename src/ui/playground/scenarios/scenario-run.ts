@@ -12,7 +12,7 @@ import {
   startSteppedScenario,
   type SteppedState,
 } from '../../../runtime/scenario/run/stepped-scenario'
-import { problemText } from '../../parts/use-request'
+import { problemText } from '../../parts/problem-text'
 import { runOutTimer } from '../../picture/stage/server/timer-run-out'
 
 /** Continues the paused run, or starts a new one that pauses after its first line or runs to the end. */

@@ -7,16 +7,17 @@ import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
-import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
 import { ClientLines } from '../../picture/commands/ClientLines'
 import { ShownCommands } from '../../picture/commands/ShownCommands'
-import { Rows } from '../../picture/rows/Rows'
-import { Stage } from '../../picture/stage/world/Stage'
+import { WorldColours } from '../../picture/scene/WorldColours'
+import { RunScene } from '../scene/RunScene'
+import { Rows } from './Rows'
+import { Stage } from '../stage/Stage'
 import { headlineOf } from '../../picture/stage/world/stage-words'
-import { StepMarks } from '../../picture/stage/world/StepMarks'
-import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
+import { StepMarks } from '../scene/StepMarks'
+import { SafetyVerdict } from '../../controls/verdicts/Verdicts'
 import { Tools } from '../sandbox/Tools'
 import { DemoLesson, LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
@@ -27,10 +28,8 @@ import { StageBar } from './StageBar'
 import { StopPresenting } from './StopPresenting'
 import { useSheet } from './use-sheet'
 
-const SpaceTime = lazy(async () => (await import('../../picture/space-time/SpaceTime')).SpaceTime)
-const HistoryView = lazy(
-  async () => (await import('../../picture/history/HistoryView')).HistoryView,
-)
+const SpaceTime = lazy(async () => (await import('../views/SpaceTime')).SpaceTime)
+const HistoryView = lazy(async () => (await import('../views/HistoryView')).HistoryView)
 const CompareView = lazy(async () => (await import('../compare/CompareView')).CompareView)
 const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).ChaosSummary)
 
@@ -40,14 +39,16 @@ const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).Cha
  */
 export function Screen() {
   return (
-    <WorldColours>
-      <ScreenTitle />
-      <StepMarks>
-        <ShownCommands>
-          <Parts />
-        </ShownCommands>
-      </StepMarks>
-    </WorldColours>
+    <RunScene>
+      <WorldColours>
+        <ScreenTitle />
+        <StepMarks>
+          <ShownCommands>
+            <Parts />
+          </ShownCommands>
+        </StepMarks>
+      </WorldColours>
+    </RunScene>
   )
 }
 

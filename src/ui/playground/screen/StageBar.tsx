@@ -3,7 +3,7 @@ import type { StageView } from '../../../runtime/recording/shared-run'
 import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { SandboxFaults } from '../../picture/rows/SandboxFaults'
+import { SandboxFaults } from '../stage/SandboxFaults'
 import styles from './Screen.module.css'
 import type { Sheet } from './use-sheet'
 

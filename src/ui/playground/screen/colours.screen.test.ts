@@ -3,9 +3,10 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 
 import { openApp, waitFor } from '../../app/testing/open-app'
-import { StoresContext } from '../../parts/stores'
 import { FirstSizeContext } from '../../parts/use-size'
+import { SceneProvider } from '../../picture/scene/SceneProvider'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
+import { heldScene } from '../scene/scene-source'
 import { Screen } from './Screen'
 
 /** The usual colour of the terms 1, 9, 17 and 25 is the same. */
@@ -38,7 +39,7 @@ it('so have those of a picture that is drawn in one pass, as the build does', as
   const picture = createElement(FirstSizeContext, { value: size }, createElement(SlidePicture))
   const still = document.createElement('div')
   still.innerHTML = renderToStaticMarkup(
-    createElement(StoresContext, { value: { ...stores, before: null } }, picture),
+    createElement(SceneProvider, { value: { ...heldScene(stores), before: null } }, picture),
   )
   expect(coloursIn(still)).toEqual(['1: 1', '9: 2', '17: 3', '25: 4'])
 })

@@ -7,9 +7,8 @@ import type { Selection } from '../../../playground/store/selection-store'
 import { drawn } from '../../app/testing/clock'
 import { openApp, sees } from '../../app/testing/open-app'
 import { Header } from '../../controls/header/Header'
-import { ShownCommands } from '../../picture/commands/ShownCommands'
-import { Rows } from '../../picture/rows/Rows'
-import { StepMarks } from '../../picture/stage/world/StepMarks'
+import { inSandbox } from '../../picture/testing/pictures'
+import { Rows } from './Rows'
 import { useSteadyWorld } from '../inspector/use-steady-world'
 import { Tools } from '../sandbox/Tools'
 import { Panels } from './Panels'
@@ -19,8 +18,7 @@ const scenario = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=1 @S1\nsettle\nh
 const restMs = 2000
 
 const header = () => createElement(Header, { hasCluster: true, canPresent: true })
-const rows = () =>
-  createElement(StepMarks, null, createElement(ShownCommands, null, createElement(Rows)))
+const rows = () => inSandbox(createElement(Rows))
 const panels = () => createElement(Panels, { className: undefined, hasTitle: true })
 
 /** Stands for the panels of a server and a link, apart from their timers and counts of messages. */

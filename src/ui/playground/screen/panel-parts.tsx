@@ -7,7 +7,7 @@ import type { DebugTab } from '../../../route'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { cardStore } from '../../picture/message-card/card-store'
+import { cardStore } from '../message-card/card-store'
 import { SelectionPanel } from '../inspector/Inspector'
 import styles from './Panels.module.css'
 

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 
 import { addNotice } from '../../../playground/store/cluster-store'
+import { problemText } from '../../parts/problem-text'
 import { useStores, type Stores } from '../../parts/stores'
-import { problemText } from '../../parts/use-request'
 
 interface Opening {
   /** The name of what is being opened, and the progress from 0 to 1. Null while nothing is. */

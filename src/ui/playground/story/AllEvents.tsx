@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
 
+import { isWorthASentence } from '../../../core/world/recent-steps'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { isWorthASentence, type ClusterState } from '../../../playground/store/cluster-store'
+import type { ClusterState } from '../../../playground/store/cluster-store'
 import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'

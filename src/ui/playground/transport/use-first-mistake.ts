@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { shownBranch, shownVersion } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useWrongAnswers } from '../../picture/verdicts/use-client-verdict'
+import { useWrongAnswers } from '../../controls/verdicts/use-client-verdict'
 
 /** Searches the mistake behind the first violation of the shown branch, or else behind its first wrong answer. */
 export function useFirstMistake(): void {

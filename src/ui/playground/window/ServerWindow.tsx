@@ -5,9 +5,11 @@ import { lastIndex, type ServerId } from '../../../core/raft/index'
 import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
 import { currentTermOf, logOf } from '../../../core/world/queries'
 import type { ServerSlot } from '../../../core/world/world'
+import { WorldColours } from '../../picture/scene/WorldColours'
+import { RunScene } from '../scene/RunScene'
 import { eventRows, isAbout } from '../story/event-rows'
 import { serverWhy } from '../inspector/server-words'
-import { LogGrid } from '../../picture/logs/world/LogGrid'
+import { LogGrid } from '../scene/LogGrid'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { isDown, serverActions, type ServerSubject } from '../../actions/server-actions'
@@ -16,7 +18,6 @@ import { Fields, Problem, TermChip } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/server/RoleGlyph'
 import { drawnRole, roleWord } from '../../parts/server/server-view'
 import { useStores } from '../../parts/stores'
-import { WorldColours } from '../../parts/TermColours'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './ServerWindow.module.css'
 
@@ -37,21 +38,23 @@ export function ServerWindow({ id }: { readonly id: ServerId }) {
       </main>
     )
   return (
-    <WorldColours>
-      <main className={styles.window}>
-        <Head slot={slot} />
-        {slot.server === null ? (
-          <Crashed world={world} slot={slot} />
-        ) : (
-          <>
-            <Numbers slot={slot} />
-            <Latest id={id} />
-          </>
-        )}
-        <LogGrid size="slide" only={id} />
-        {slot.server !== null && <Values of={slot.server.store.values} />}
-      </main>
-    </WorldColours>
+    <RunScene>
+      <WorldColours>
+        <main className={styles.window}>
+          <Head slot={slot} />
+          {slot.server === null ? (
+            <Crashed world={world} slot={slot} />
+          ) : (
+            <>
+              <Numbers slot={slot} />
+              <Latest id={id} />
+            </>
+          )}
+          <LogGrid size="slide" only={id} />
+          {slot.server !== null && <Values of={slot.server.store.values} />}
+        </main>
+      </WorldColours>
+    </RunScene>
   )
 }
 

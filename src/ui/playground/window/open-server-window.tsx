@@ -3,10 +3,10 @@ import { createRoot } from 'react-dom/client'
 import { nameSite } from '../../../runtime/adapters/site-indexeddb'
 import type { Cluster, ClusterEvent } from '../../../runtime/cluster/cluster'
 import { createSubscribers } from '../../../runtime/cluster/subscribers'
+import { mirroredCluster } from '../../../runtime/cluster/windows/mirrored-cluster'
 import { openWindow, type WindowState } from '../../../runtime/cluster/windows/open-window'
 import { hasWindows } from '../../../runtime/cluster/windows/switchboard'
 import { serverId } from '../../../core/raft/index'
-import { createStillCluster } from '../../../playground/store/still-cluster'
 import { PlainPage } from '../../parts/PlainPage'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import { ServerWindow } from './ServerWindow'
@@ -45,14 +45,13 @@ export async function openServerWindow(root: HTMLElement, address: URL): Promise
 
   function hear(event: ClusterEvent): void {
     if (stores !== null || event.type !== 'world') return subscribers.tell(event)
-    const cluster: Cluster = {
-      ...createStillCluster(event.world),
+    const cluster = mirroredCluster(event.world, {
       request: (request) => ask(request),
       subscribe(listener) {
         listener(event)
         return subscribers.add(listener)
       },
-    }
+    })
     stores = openStores(cluster, {})
     draw()
   }

@@ -2,11 +2,13 @@ import { whatIsSafe, type Fate } from '../../../../core/outlook/what-is-safe'
 import { whoCanWin } from '../../../../core/outlook/who-can-win'
 import type { World } from '../../../../core/world/world'
 import type { Size } from '../../../parts/use-size'
+import { standsStill } from '../../scene/scene'
+import { useScene } from '../../scene/SceneProvider'
 import { LogFoot } from '../LogFoot'
 import styles from '../LogGrid.module.css'
 import type { LogsModel } from '../logs-model'
 import { LogTable, type LogTableProps } from '../LogTable'
-import { useAskedWorld } from './use-asked-world'
+
 import { fateWords, withFates, withWinners } from './with-outlook'
 
 interface OutlookTableProps extends LogTableProps {
@@ -34,9 +36,10 @@ export function OutlookTable({ world, showsWinners, showsFates, ...table }: Outl
   return <LogTable {...table} modelIn={modelIn} {...(showsFates && { foot: footWithKey })} />
 }
 
-/** The same for the run that is shown. */
+/** The same for the scene. */
 export function ShownOutlookTable(props: Omit<OutlookTableProps, 'world'>) {
-  return <OutlookTable {...props} world={useAskedWorld()} />
+  const world = useScene((scene) => (standsStill(scene) ? scene.world : null))
+  return <OutlookTable {...props} world={world} />
 }
 
 function FateKey({ hasUnknown }: { readonly hasUnknown: boolean }) {

@@ -1,15 +1,14 @@
 import { Suspense, type KeyboardEvent, type ReactNode } from 'react'
 
 import { lastIndex, logIndex, type ServerId } from '../../../../core/raft/index'
-import { select, type Selection } from '../../../../playground/store/selection-store'
 import type { World } from '../../../../core/world/world'
+import type { Selection } from '../../../../runtime/recording/shared-run'
 import { usePicture } from '../../../parts/picture-context'
 import { hasModifier, keyOf } from '../../../parts/pressed-key'
 import { lazy } from '../../../parts/Region'
-import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
 import { useMedia } from '../../../parts/use-media'
 import type { Size } from '../../../parts/use-size'
+import { useGestures, useScene, useSceneSource } from '../../scene/SceneProvider'
 import { LogTable, type LogTableProps } from '../LogTable'
 import { moveInGrid } from './grid-keys'
 import { logsView, type LogsView } from '../log-view'
@@ -59,8 +58,8 @@ export function Logs(props: LogsProps) {
   const { world, isBusy } = useLogsWorld()
   const spec = usePicture()
   const { parts } = spec
-  const { viewStore } = useStores()
-  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const { select } = useGestures()
+  const selection = useScene((scene) => scene.selection)
   const view = logsView(world, {
     only,
     showsProgress: isSlide
@@ -73,7 +72,7 @@ export function Logs(props: LogsProps) {
   const isTouch = useMedia('(pointer: coarse)')
   // A mark could give the answer away.
   const since = spec.isAsking ? null : (before ?? null)
-  const marked = useFrameStore(viewStore, (state) => state.marked)
+  const marked = useScene((scene) => scene.marked)
   const selected = selection?.type === 'entry' ? selection.index : undefined
   const pictured = { world, before: since, view, spec, head, isTouch, selected, followed } as const
   const isBare = props.told?.roleOf !== undefined
@@ -83,14 +82,14 @@ export function Logs(props: LogsProps) {
     foot: (grid) => foot?.(grid, world),
     selection,
     marked: [...marked, ...compared],
-    onPick: (picked) => select(viewStore, picked),
+    onPick: select,
     onKey: useGridKeys(view),
     isBusy,
   }
   // A demo or a lesson has only the parts that its author has chosen.
   const isRun = spec.kind === 'run' && !isBare
-  const showsWinners = useFrameStore(viewStore, (state) => isRun && state.showsWinners)
-  const isAsked = useFrameStore(viewStore, (state) => isRun && state.showsFates)
+  const showsWinners = useScene((scene) => isRun && scene.showsWinners)
+  const isAsked = useScene((scene) => isRun && scene.showsFates)
   const showsFates = isAsked || (parts.has('futures') && !spec.isAsking && !isBare)
   const isLoading = before === undefined
   if (!showsWinners && !showsFates) return <LogTable {...table} data-loading={isLoading} />
@@ -109,12 +108,13 @@ function selectedLeader(world: World | null, selection: Selection | null): Serve
 
 /** Moves the selected entry. */
 function useGridKeys(view: LogsView): (event: KeyboardEvent, grid: Grid) => void {
-  const { viewStore } = useStores()
+  const source = useSceneSource()
+  const { select } = useGestures()
   const { servers, start, end, reference } = view
   return (event, grid) => {
     // Enter on a server's name presses that button.
     if (keyOf(event) === 'Enter' && event.target !== event.currentTarget) return
-    const chosen = viewStore.getState().selection
+    const chosen = source.getState().selection
     const from = chosen?.type === 'entry' ? chosen : null
     const to = moveInGrid(
       keyOf(event),
@@ -125,7 +125,7 @@ function useGridKeys(view: LogsView): (event: KeyboardEvent, grid: Grid) => void
     if (to === null || server === undefined || hasModifier(event)) return
     event.preventDefault()
     event.stopPropagation()
-    select(viewStore, { type: 'entry', server, index: logIndex(to.column) })
+    select({ type: 'entry', server, index: logIndex(to.column) })
     if (keyOf(event) === 'End') grid.scroll.scrollTo(null)
   }
 }

@@ -3,7 +3,7 @@ import { count } from '../../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../../../core/raft/index'
 import { countText, neededText } from '../../../../core/world/quorum-texts'
 import type { World } from '../../../../core/world/world'
-import type { Selection } from '../../../../playground/store/selection-store'
+import type { Selection } from '../../../../runtime/recording/shared-run'
 import {
   cellOf,
   disksOf,

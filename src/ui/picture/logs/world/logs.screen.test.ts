@@ -16,10 +16,10 @@ import {
   textsOf,
 } from '../../../app/testing/read-page'
 import { SlidePicture } from '../../slide/SlidePicture'
-import { inLesson, lessonSpec, threeInStep } from '../../testing/pictures'
+import { inLesson, lessonSpec, threeInStep, inScene } from '../../testing/pictures'
 import { EntryCell } from '../EntryCell'
 import { LogCells } from '../LogCells'
-import { LogGrid } from './LogGrid'
+import { LogGrid } from '../../../playground/scene/LogGrid'
 import { Logs } from './Logs'
 
 /** S1 leads term 3. It knows that index 2 is committed, and S2 does not. S3 has a stale entry, and S5 is down. */
@@ -41,7 +41,7 @@ function setWidth(value: number): void {
 }
 
 async function openLogs(scenario: string, only: ReactNode = createElement(LogGrid)) {
-  const app = await openApp('#/sandbox', { scenario, only })
+  const app = await openApp('#/sandbox', { scenario, only: inScene(only) })
   await one('td[data-entry]')
   return app
 }

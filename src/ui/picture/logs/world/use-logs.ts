@@ -3,8 +3,8 @@ import { shallow } from 'zustand/vanilla/shallow'
 
 import type { World } from '../../../../core/world/world'
 import { drawnRole } from '../../../parts/server/server-view'
-import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
+import { standsStill } from '../../scene/scene'
+import { useScene } from '../../scene/SceneProvider'
 import { logRestMs } from '../log-view'
 
 /** If more entries than this are committed between two drawings, they can't be read, and drawings are rarer. */
@@ -13,14 +13,12 @@ const busyRestMs = 250
 
 /** The world for the logs: at once while time is paused or the past is shown, else a few times a second. */
 export function useLogsWorld(): { readonly world: World | null; readonly isBusy: boolean } {
-  const { clusterStore, debugStore } = useStores()
-  const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
-  const isPast = useFrameStore(debugStore, ({ moment }) => moment !== null)
+  const isStill = useScene(standsStill)
   const [drawn, setDrawn] = useState({ committed: 0, isBusy: false })
-  const isStill = isPaused || isPast
+
   const restMs = isStill ? 0 : drawn.isBusy ? busyRestMs : logRestMs
   const [steady] = useState(steadyWorlds)
-  const { world } = useFrameStore(clusterStore, (state) => ({ world: steady(state.world) }), restMs)
+  const { world } = useScene((scene) => ({ world: steady(scene.world) }), restMs)
   const committed = world?.committed.index ?? 0
   if (committed !== drawn.committed)
     setDrawn({ committed, isBusy: committed - drawn.committed > busyEntries })

@@ -1,18 +1,14 @@
-import { useMemo } from 'react'
-
 import { Links } from '../../links/Links'
-import { useStores } from '../../../parts/stores'
 import { Captions } from '../server/Captions'
 import { FixedServers } from '../server/ServerNode'
 import { StageFrame } from '../StageFrame'
 import { MiniLog } from './MiniLog'
 import { BusyLinks, HeroFlights } from './Traffic'
-import { worldRing } from './world-ring'
+import { usePlainRing } from './world-ring'
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {
-  const stores = useStores()
-  const ring = useMemo(() => worldRing(stores), [stores])
+  const ring = usePlainRing()
   return (
     <StageFrame ring={ring} isOnSlide={false} hasCaptions>
       <BusyLinks />

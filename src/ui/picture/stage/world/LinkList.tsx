@@ -1,7 +1,5 @@
-import { toggleMenu } from '../../../../playground/store/selection-store'
 import { rove } from '../../../parts/roving'
-import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
+import { useGestures, useScene } from '../../scene/SceneProvider'
 import styles from '../Stage.module.css'
 import { faultLines } from '../../faults/link-faults'
 import { useStage } from '../../layout/stage-context'
@@ -36,12 +34,10 @@ interface LinkButtonProps extends LinkListProps {
 }
 
 function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
-  const { clusterStore, viewStore } = useStores()
-  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b))
-  const faults = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? [] : faultLines(world, a, b),
-  )
-  const isSelected = useFrameStore(viewStore, ({ selection }) => {
+  const { toggle } = useGestures()
+  const state = useScene(({ world }) => linkState(world, a, b))
+  const faults = useScene(({ world }) => (world === null ? [] : faultLines(world, a, b)))
+  const isSelected = useScene(({ selection }) => {
     return selection?.type === 'link' && selection.a === a && selection.b === b
   })
   const said = {
@@ -60,7 +56,7 @@ function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
         tabIndex={isFirst ? 0 : -1}
         aria-pressed={isSelected}
         onFocus={() => onFocus(`${a}-${b}`)}
-        onClick={() => toggleMenu(viewStore, { type: 'link', a, b }, isSelected)}
+        onClick={() => toggle({ type: 'link', a, b }, isSelected)}
       >
         Link {a}–{b}
         {said[state]}

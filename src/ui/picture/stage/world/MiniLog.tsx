@@ -7,10 +7,9 @@ import {
   serverId,
 } from '../../../../core/raft/index'
 import { logOf } from '../../../../core/world/queries'
-import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
 import { EntryCell } from '../../logs/EntryCell'
 import { commandText, fitText, isSession } from '../../logs/log-texts'
+import { useScene } from '../../scene/SceneProvider'
 import styles from './MiniLog.module.css'
 
 /** How many commands are shown, and how many characters of each. */
@@ -19,7 +18,7 @@ const room = 7
 
 /** A server's newest commands in small. No-ops and sessions are left out, because a new visitor can't know them. */
 export function MiniLog({ server }: { readonly server: string }) {
-  const { log, solid } = useFrameStore(useStores().clusterStore, ({ world }) => {
+  const { log, solid } = useScene(({ world }) => {
     const slot = world?.servers[serverId(server)]
     // A crash loses the commit index.
     return { log: slot ? logOf(slot) : emptyLog, solid: slot?.server?.raft.commitIndex ?? 0 }

@@ -5,8 +5,8 @@ import { cellOf, logsView, markedLeader, rowView, type LogsView } from '../../lo
 import { MarkGlyph, type MarkKind } from '../../../parts/server/MarkGlyph'
 import { usePicture, type Parts } from '../../../parts/picture-context'
 import { leaseLeft } from '../../../parts/server/server-view'
-import { useStores } from '../../../parts/stores'
 import { usePolled } from '../../../parts/use-polled'
+import { useSceneSource } from '../../scene/SceneProvider'
 import styles from './PictureKey.module.css'
 
 interface PictureKeyProps {
@@ -38,9 +38,9 @@ export function PictureKey({ view: room }: PictureKeyProps) {
   const parts = new Set(spec.parts).add('ring').add('logs')
   if (room === 'ring') parts.delete('logs')
   if (room === 'logs') parts.delete('ring')
-  const { clusterStore } = useStores()
+  const source = useSceneSource()
   const marks = usePolled((): ReadonlySet<MarkKind> => {
-    const { world } = clusterStore.getState()
+    const { world } = source.getState()
     if (world === null) return new Set()
     const view = logsView(world, { showsProgress: parts.has('indexes'), isLocal: true })
     return marksIn(world, view, parts.has('lease'))

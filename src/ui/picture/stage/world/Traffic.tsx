@@ -5,8 +5,7 @@ import { serverId } from '../../../../core/raft/index'
 import { isCut } from '../../../../core/server/links'
 import { usualSpec } from '../../../parts/picture-context'
 import { Region, lazy } from '../../../parts/Region'
-import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
+import { useGestures, useScene, useSceneSource, useSceneSupply } from '../../scene/SceneProvider'
 import linkStyles from '../../links/LinkLine.module.css'
 import { isDrawn } from '../../layout/detail'
 import { pathOf } from '../../layout/lane'
@@ -17,11 +16,11 @@ import { shownPerMille, worldRing } from './world-ring'
 
 const MessageCard = lazy(async () => (await import('../../message-card/MessageCard')).MessageCard)
 
-/** Loads the card of a message once a page may need it. */
+/** Draws the page's card of a message, or else loads the plain one once a message is selected. */
 export function CardLoader({ layer }: { readonly layer: HTMLElement }) {
-  const needsCard = useFrameStore(useStores().viewStore, ({ route: { page }, selection }) => {
-    return page === 'sandbox' || page === 'debug' || selection?.type === 'message'
-  })
+  const { Card } = useSceneSupply()
+  const needsCard = useScene(({ selection }) => selection?.type === 'message')
+  if (Card !== undefined) return <Card layer={layer} />
   return (
     needsCard && (
       <Region name="The message card" isSmall>
@@ -35,14 +34,15 @@ const heroPicture = { spec: usualSpec, isOnSlide: false, step: { from: 0, before
 
 /** Adds the messages to the stage of the first page, which begins without them. */
 export function HeroFlights() {
-  const stores = useStores()
+  const source = useSceneSource()
+  const gestures = useGestures()
   const stage = useStage()
   const withTraffic = useMemo(
     () => ({
       ...stage,
-      ring: worldRing(stores, createTraffic(stores.viewStore, heroPicture, new Map())),
+      ring: worldRing(source, gestures, createTraffic(gestures, heroPicture, new Map())),
     }),
-    [stage, stores],
+    [stage, source, gestures],
   )
   return (
     <StageContext value={withTraffic}>
@@ -76,7 +76,7 @@ const staysMs = 1000
 
 /** The links as `S1>S2`, with the names in alphabetical order. */
 function useBusyLinks(): readonly string[] {
-  const { clusterStore } = useStores()
+  const source = useSceneSource()
   const [busy, setBusy] = useState<readonly string[]>([])
   useEffect(() => {
     const lastSeen = new Map<string, number>()
@@ -84,12 +84,12 @@ function useBusyLinks(): readonly string[] {
     const lookSoon = () => (timer ??= setTimeout(look, lookEveryMs))
     const look = () => {
       timer = undefined
-      const { world } = clusterStore.getState()
+      const { world } = source.getState()
       if (world === null) return
       const now = performance.now()
       for (const [, flight] of entries(world.inFlight)) {
         const { from, to } = flight
-        const isFast = !isDrawn(flight, shownPerMille(clusterStore.getState()))
+        const isFast = !isDrawn(flight, shownPerMille(source.getState()))
         if (!flight.isStray && isFast && !isCut(world.links, from, to))
           lastSeen.set(from < to ? `${from}>${to}` : `${to}>${from}`, now)
       }
@@ -100,11 +100,11 @@ function useBusyLinks(): readonly string[] {
       if ([...lastSeen.values()].some((seen) => seen < now)) lookSoon()
     }
     lookSoon()
-    const unsubscribe = clusterStore.subscribe(lookSoon)
+    const unsubscribe = source.subscribe(lookSoon)
     return () => {
       unsubscribe()
       clearTimeout(timer)
     }
-  }, [clusterStore])
+  }, [source])
   return busy
 }

@@ -1,11 +1,9 @@
 import { useContext, useMemo, useState, type PropsWithChildren, type ReactNode } from 'react'
 
-import { modeOf } from '../../../../route'
-import { usePicture } from '../../../parts/picture-context'
-import { useStores } from '../../../parts/stores'
-import { useFrameStore } from '../../../parts/use-frame-store'
+import { usePicture, isLesson } from '../../../parts/picture-context'
 import { ClientLetters } from '../../commands/ClientLetters'
 import { StepContext } from '../../layout/stage-context'
+import { useScene } from '../../scene/SceneProvider'
 import { FixedStage } from '../FixedStage'
 import { Captions } from '../server/Captions'
 import { StageFrame } from '../StageFrame'
@@ -19,14 +17,13 @@ interface WorldStageProps extends PropsWithChildren {
   readonly note?: ReactNode
 }
 
-/** The stage of the cluster in the stores. Its children draw it. */
+/** The stage of the scene. Its children draw it. */
 export function WorldStage({ isOnSlide, hasCaptions, note, children }: WorldStageProps) {
   const ring = useWorldRing(isOnSlide)
-  const hasLinks = usePicture().parts.has('links')
+  const spec = usePicture()
+  const hasLinks = spec.parts.has('links')
   // A lesson has other servers than those that the user has placed.
-  const moved = useFrameStore(useStores().viewStore, (state) =>
-    isOnSlide && modeOf(state.route) === 'learn' ? {} : state.moved,
-  )
+  const moved = useScene((scene) => (isOnSlide && isLesson(spec) ? {} : scene.moved))
   const [focusedLink, setFocusedLink] = useState<string | null>(null)
   return (
     <StageFrame {...{ ring, isOnSlide, moved, hasCaptions, focusedLink, note }}>
@@ -51,8 +48,12 @@ export function SlideStage({ hasRows }: { readonly hasRows: boolean }) {
 export function SlideStep({ children }: PropsWithChildren) {
   // A lesson names the world that its changes are marked against. In a frame, the story around the stage does.
   const { before: ofStep, isAsking } = usePicture()
-  const { before = ofStep } = useStores()
-  const ofStory = useContext(StepContext)
+  const { before = ofStep, story } = useScene((scene) => ({
+    before: scene.before,
+    story: scene.story,
+  }))
+  const around = useContext(StepContext)
+  const ofStory = story ?? around
   const ofLesson = useMemo(
     () => ({
       ...ofStory,

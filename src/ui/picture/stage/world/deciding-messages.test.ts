@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
 import { recordScenario } from '../../../../playground/debug/rules/record-scenario'
-import type { ClusterState } from '../../../../playground/store/cluster-store'
 import { usualSpec } from '../../../parts/picture-context'
+import type { Scene } from '../../scene/scene'
 import { decidingMessages } from './deciding-messages'
 
 it('of a batch, the message with the later term is the one that has deposed a leader', async () => {
@@ -24,7 +24,7 @@ deliver AER S4>S1`)
     .flatMap(({ applied }) => applied.taken)
     .findLast(({ from, to }) => from === 'S5' && to === 'S1')!
   const batch = { ...last, applied: { ...last.applied, taken: [oldReply, ...last.applied.taken] } }
-  const state = { world: last.applied.world, lately: [batch] } as unknown as ClusterState
+  const state = { world: last.applied.world, lately: [batch] } as unknown as Scene
   const messages = decidingMessages({ from: 1, before: null, isAtMoment: true }, usualSpec)(state)
   expect(messages).toMatchObject([{ from: 'S4', to: 'S1', term: 2, isReply: true }])
 })

@@ -4,11 +4,11 @@ import { weakMemoize } from '../../../../core/lib/memoize'
 import { serverId, type ServerId } from '../../../../core/raft/index'
 import { leadersOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
-import type { ClusterState } from '../../../../playground/store/cluster-store'
 import type { PictureSpec } from '../../../parts/picture-context'
 import type { RingMessage } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { emptyTag, envelopeOf } from '../../links/tag'
+import type { Scene } from '../../scene/scene'
 
 /**
  * Returns a function that gives the messages that have decided the shown step: the replies with which a leader has won or
@@ -17,13 +17,13 @@ import { emptyTag, envelopeOf } from '../../links/tag'
 export function decidingMessages(
   step: Step,
   { parts }: PictureSpec,
-): (state: ClusterState) => readonly RingMessage[] {
+): (scene: Scene) => readonly RingMessage[] {
   const majorityReplies = weakMemoize((world: World) =>
     leadersOf(world).flatMap(({ id }) => repliesTo(id, world, step)),
   )
-  return (state) => {
-    if (state.world === null || step.isAtMoment !== true || !parts.has('messages')) return []
-    return [...majorityReplies(state.world), ...deposingMessage(state, step)]
+  return (scene) => {
+    if (scene.world === null || step.isAtMoment !== true || !parts.has('messages')) return []
+    return [...majorityReplies(scene.world), ...deposingMessage(scene, step)]
   }
 }
 
@@ -64,7 +64,7 @@ function repliesTo(leader: ServerId, world: World, { subject, before }: Step): R
 }
 
 /** The message whose later term has just made a leader step down. */
-function deposingMessage({ lately }: ClusterState, { subject }: Step): RingMessage[] {
+function deposingMessage({ lately }: Scene, { subject }: Step): RingMessage[] {
   // An election's steps are about its votes.
   if (subject?.type === 'election') return []
   const { decisions = [], taken = [] } = lately.at(-1)?.applied ?? {}

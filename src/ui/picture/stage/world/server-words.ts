@@ -2,10 +2,8 @@ import { isUpToDate, allRules, type ServerId } from '../../../../core/raft/index
 import { flightsOf } from '../../../../core/world/flight'
 import { currentTermOf } from '../../../../core/world/queries'
 import type { LostMessage, World } from '../../../../core/world/world'
-import { windowsStore } from '../../../../playground/store/cluster-store'
 import type { Ballot, Candidacy } from '../../../../playground/story/facts/fact'
-import { activeFaults } from '../../../actions/active-faults'
-import { isLeader } from '../../../actions/server-actions'
+import { activeFaults } from '../../../../core/explain/active-faults'
 import { isLesson, type PictureSpec } from '../../../parts/picture-context'
 import { roleWords, serverView } from '../../../parts/server/server-view'
 import { hasLaterCandidate, isCampaign, voteText } from '../../../parts/server/vote-text'
@@ -20,11 +18,12 @@ export interface Told {
   readonly spec: PictureSpec
   readonly step: Step
   readonly lost?: readonly LostMessage[]
+  readonly inWindows?: readonly ServerId[]
 }
 
 /** All that a server's row says after its log, the most important first. What its disc says is not said again. */
 export function serverWords(id: ServerId, told: Told): RowWords {
-  const { world, spec, step, lost = [] } = told
+  const { world, spec, step, lost = [], inWindows = [] } = told
   const { parts } = spec
   const [slot, { subject }] = [world.servers[id], step]
   if (slot === undefined) return { counts: [], phrases: [] }
@@ -49,7 +48,7 @@ export function serverWords(id: ServerId, told: Told): RowWords {
     hasJustTimedOut(id, told) && 'after a timeout',
     otherStandingText(world, id, parts),
     parts.has('members') && halvesText(world, id),
-    windowsStore.getState().servers.includes(id) && 'own window',
+    inWindows.includes(id) && 'own window',
   ]
   return {
     counts,
@@ -184,7 +183,7 @@ export function serverChanges(before: World | null, world: World | null): Record
     const was = before?.servers[slot.id]
     if (was === undefined || slot.server === null) continue
     if (was.incarnation > 0 && slot.incarnation > was.incarnation) changes[slot.id] = 'restarted'
-    else if (isLeader(was) && slot.server.raft.role.type === 'follower')
+    else if (was.server?.raft.role.type === 'leader' && slot.server.raft.role.type === 'follower')
       changes[slot.id] = 'stepped down'
   }
   return changes

@@ -4,43 +4,45 @@ import { isJoint, type ServerId } from '../../../../core/raft/index'
 import { partitionOf } from '../../../../core/world/partition'
 import { configurationIn, halvesOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
-import type { Selection } from '../../../../playground/store/selection-store'
-import { ruleWords } from '../../../actions/active-faults'
+import { ruleWords } from '../../../../core/explain/active-faults'
+import type { Selection } from '../../../../runtime/recording/shared-run'
 import { usePicture, type PictureSpec } from '../../../parts/picture-context'
-import { useStores } from '../../../parts/stores'
 import type { DiscModel, RingModel, RingStore } from '../../layout/ring-model'
 import { StepContext } from '../../layout/stage-context'
+import { useGestures, useSceneSource } from '../../scene/SceneProvider'
 import { captionOf, serverChanges } from './server-words'
 import { isNewVoter, spokenOnSlide } from './server-notes'
 import { createTraffic, type FirstLook, type Picture } from './world-flights'
 import { linkState, worldRing } from './world-ring'
 
-/** The whole model of the moment that the stores show, with the marks of the current step. */
+/** The whole model of the scene, with the marks of the current step. */
 export function useWorldRing(isOnSlide: boolean): RingStore {
-  const stores = useStores()
+  const source = useSceneSource()
+  const gestures = useGestures()
   const spec = usePicture()
   const step = useContext(StepContext)
   const [firstLooks] = useState(() => new Map<string, FirstLook>())
   const traffic = useMemo(
-    () => createTraffic(stores.viewStore, { spec, isOnSlide, step }, firstLooks),
-    [stores, spec, isOnSlide, step, firstLooks],
+    () => createTraffic(gestures, { spec, isOnSlide, step }, firstLooks),
+    [gestures, spec, isOnSlide, step, firstLooks],
   )
   return useMemo(
     () =>
-      worldRing(stores, (ring, state) => {
-        const { world } = state
+      worldRing(source, gestures, (ring, scene) => {
+        const { world, marked, inWindows } = scene
         if (world === null) return {}
-        const { marked } = stores.viewStore.getState()
-        const shown = { world, spec, isOnSlide, step, marked }
-        return { ...detailsOf(ring, shown), ...traffic(ring, state) }
+
+        const shown = { world, spec, isOnSlide, step, marked, inWindows }
+        return { ...detailsOf(ring, shown), ...traffic(ring, scene) }
       }),
-    [stores, spec, isOnSlide, step, traffic],
+    [source, gestures, spec, isOnSlide, step, traffic],
   )
 }
 
 interface Shown extends Picture {
   readonly world: World
   readonly marked: readonly Selection[]
+  readonly inWindows: readonly ServerId[]
 }
 
 function detailsOf(ring: RingModel, shown: Shown): Partial<RingModel> {

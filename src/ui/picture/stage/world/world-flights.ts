@@ -2,8 +2,6 @@ import { spokenFlight } from '../../../../core/explain/messages'
 import { get } from '../../../../core/lib/persistent-map'
 import { serversOf } from '../../../../core/world/queries'
 import type { InFlight, World } from '../../../../core/world/world'
-import type { ClusterState } from '../../../../playground/store/cluster-store'
-import { select, type ViewStore } from '../../../../playground/store/selection-store'
 import type { Parts, PictureSpec } from '../../../parts/picture-context'
 import {
   drawnFlights,
@@ -17,6 +15,7 @@ import {
 import type { RingFlight, RingModel } from '../../layout/ring-model'
 import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
+import type { Gestures, Scene } from '../../scene/scene'
 import { decidingMessages } from './deciding-messages'
 import { isBesideStep, lostInStep, wordInFrame, wordInStep } from './step-messages'
 
@@ -38,17 +37,14 @@ export interface Picture {
   readonly step: Step
 }
 
-type Traffic = (
-  ring: RingModel,
-  state: ClusterState,
-) => Pick<RingModel, 'flights' | 'lost' | 'ended'>
+type Traffic = (ring: RingModel, scene: Scene) => Pick<RingModel, 'flights' | 'lost' | 'ended'>
 
 /**
  * Returns the function that adds the messages to each model of a stage. It keeps their drawings while they fly. In `first` it
  * keeps how they have appeared, so that none changes its shape on the way.
  */
 export function createTraffic(
-  view: ViewStore,
+  gestures: Gestures,
   { spec, isOnSlide, step }: Picture,
   first: Map<string, FirstLook>,
 ): Traffic {
@@ -56,7 +52,7 @@ export function createTraffic(
   function drawingOf(flight: InFlight, look: Look): RingFlight {
     const byLook = drawings.get(flight) ?? new Map<string, RingFlight>()
     const key = Object.values(look).join()
-    const drawing = byLook.get(key) ?? ringFlight(flight, look, spec, view)
+    const drawing = byLook.get(key) ?? ringFlight(flight, look, spec, gestures)
     drawings.set(flight, byLook.set(key, drawing))
     return drawing
   }
@@ -66,10 +62,10 @@ export function createTraffic(
   const decidingIn = decidingMessages(step, spec)
   // A lesson that was made from a run has the sandbox's plain words.
   const hasNames = isOnSlide && spec.parts.has('names') && spec.kind !== 'recordedLesson'
-  return ({ perMille }, state) => {
-    const { world, lost } = state
+  return ({ perMille }, scene) => {
+    const { world, lost } = scene
     if (world === null) return {}
-    const arrived = perMille === 0 ? decidingIn(state) : []
+    const arrived = perMille === 0 ? decidingIn(scene) : []
     const delivered = step.delivered ?? []
     return {
       flights() {
@@ -90,13 +86,13 @@ export function createTraffic(
           return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
         })
         // A talk's step shows only its own messages. In the sandbox, every one can be clicked.
-        const isTalk = isOnSlide || step.isFrame === true || view.getState().route.isPresenting
-        const isPastStep = step.isAtMoment === true && state.present !== null
+        const isTalk = isOnSlide || step.isFrame === true || scene.isPresenting
+        const isPastStep = step.isAtMoment === true && scene.isPast
         return isTalk && isPastStep ? drawn.filter(({ tags }) => tags.length > 0) : drawn
       },
       lost() {
         if (world.perMille > 100) return []
-        const struck = struckIn(state, perMille, step, spec)
+        const struck = struckIn(scene, perMille, step, spec)
         return lost
           .flatMap(({ flight, isRandom }) => (isRandom && !struck.includes(flight) ? flight : []))
           .filter((flight) => isCrossShown(flight, world.at))
@@ -107,7 +103,7 @@ export function createTraffic(
         ...delivered.map((flight) =>
           drawingOf(flight, { isDot: false, isNamed: false, loss: null }),
         ),
-        ...struckIn(state, perMille, step, spec).map((flight) =>
+        ...struckIn(scene, perMille, step, spec).map((flight) =>
           lostDrawingOf(flight, world, false),
         ),
       ],
@@ -117,7 +113,7 @@ export function createTraffic(
 
 /** The lost messages that stay in the step's picture. */
 function struckIn(
-  { world, lost }: ClusterState,
+  { world, lost }: Scene,
   perMille: number,
   step: Step,
   spec: PictureSpec,
@@ -154,7 +150,12 @@ function isForLaterStep({ id }: InFlight, { parts, after }: PictureSpec): boolea
   return !parts.has('messages') && after != null && get(after.inFlight, id) !== undefined
 }
 
-function ringFlight(flight: InFlight, look: Look, spec: PictureSpec, view: ViewStore): RingFlight {
+function ringFlight(
+  flight: InFlight,
+  look: Look,
+  spec: PictureSpec,
+  gestures: Gestures,
+): RingFlight {
   const { id, message, from, to } = flight
   const usual = tagIn(message, 'brief', spec)
   const brief = look.isDot ? [] : [{ ...usual, title: look.word || usual.title }]
@@ -168,7 +169,7 @@ function ringFlight(flight: InFlight, look: Look, spec: PictureSpec, view: ViewS
       : `${unnumberedName(flight, spec.parts)}, ${from} to ${to}`,
     tip: slideName(message),
     loss: look.loss,
-    onPick: (isSelected) => select(view, isSelected ? null : { type: 'message', id }),
+    onPick: (isSelected) => gestures.select(isSelected ? null : { type: 'message', id }),
   }
 }
 

@@ -1,48 +1,49 @@
+import { useMemo } from 'react'
+
 import { micros, type ServerId } from '../../../../core/raft/index'
 import { isCut, ruleOf } from '../../../../core/server/links'
 import type { Peer } from '../../../../core/server/messages'
 import { ownTime } from '../../../../core/server/own-clock'
 import { serversOf } from '../../../../core/world/queries'
 import type { World } from '../../../../core/world/world'
-import { windowsStore, type ClusterState } from '../../../../playground/store/cluster-store'
-import { toggleMenu } from '../../../../playground/store/selection-store'
 import { leaseLeft, roleWord, serverView, spokenServer } from '../../../parts/server/server-view'
-import type { Stores } from '../../../parts/stores'
 import type { Arc, LinkState, RingModel, RingStore } from '../../layout/ring-model'
+import type { Gestures, Scene } from '../../scene/scene'
+import { useGestures, useSceneSource, type SceneSource } from '../../scene/SceneProvider'
 
 /** Adds to the model of a moment, or changes it. */
-type Refine = (ring: RingModel, state: ClusterState) => Partial<RingModel>
+type Refine = (ring: RingModel, scene: Scene) => Partial<RingModel>
 
-/** Follows the moment that the stores show. By itself it has only servers and links, which is all that the first page needs. */
-export function worldRing(stores: Stores, refine?: Refine): RingStore {
-  const { clusterStore, viewStore } = stores
-  let last: { state: ClusterState; view: unknown; windows: unknown; ring: RingModel } | undefined
+/** Follows the scene. By itself it has only servers and links, which is all that the first page needs. */
+export function worldRing(source: SceneSource, gestures: Gestures, refine?: Refine): RingStore {
+  let last: { readonly scene: Scene; readonly ring: RingModel } | undefined
   return {
     getState() {
-      const [state, view] = [clusterStore.getState(), viewStore.getState()]
-      const windows = windowsStore.getState()
-      if (last?.state !== state || last.view !== view || last.windows !== windows) {
-        const ring = ringOf(stores)
-        last = { state, view, windows, ring: { ...ring, ...refine?.(ring, state) } }
+      const scene = source.getState()
+      if (last?.scene !== scene) {
+        const ring = ringOf(scene, gestures)
+        last = { scene, ring: { ...ring, ...refine?.(ring, scene) } }
       }
       return last.ring
     },
-    subscribe(listener) {
-      const stops = [clusterStore, viewStore, windowsStore].map((each) => each.subscribe(listener))
-      return () => stops.forEach((stop) => stop())
-    },
+    subscribe: source.subscribe,
   }
 }
 
-function ringOf({ cluster, clusterStore, debugStore, viewStore }: Stores): RingModel {
-  const state = clusterStore.getState()
-  const { world } = state
-  const { selection } = viewStore.getState()
+/** The plain ring of the scene around the component. */
+export function usePlainRing(): RingStore {
+  const source = useSceneSource()
+  const gestures = useGestures()
+  return useMemo(() => worldRing(source, gestures), [source, gestures])
+}
+
+function ringOf(scene: Scene, gestures: Gestures): RingModel {
+  const { world, selection } = scene
   return {
     servers: serversOf(world),
-    now: () => cluster.worldNow(),
-    perMille: shownPerMille(state),
-    isPlayed: () => debugStore.getState().moment?.now !== undefined,
+    now: scene.now,
+    perMille: shownPerMille(scene),
+    isPlayed: () => scene.isPlayed,
     discOf(id) {
       const view = serverView(world, id)
       if (view === null) return null
@@ -57,13 +58,13 @@ function ringOf({ cluster, clusterStore, debugStore, viewStore }: Stores): RingM
     timeLeft: (id, arc, now) => timeLeft(world, id, now, arc),
     linkOf: ({ a, b }) => linkState(world, a, b),
     selection,
-    onPick: (picked, isSelected) => toggleMenu(viewStore, picked, isSelected),
+    onPick: gestures.toggle,
   }
 }
 
 /** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
-export function shownPerMille({ world, present }: ClusterState): number {
-  return present === null ? (world?.perMille ?? 0) : 0
+export function shownPerMille({ world, isPast }: Scene): number {
+  return isPast ? 0 : (world?.perMille ?? 0)
 }
 
 /** The part of the circle that is left, by the server's own clock. */
