@@ -19,7 +19,6 @@ const browserDependencies = [
   '@codemirror/state',
   '@codemirror/view',
   '@lezer/highlight',
-  '@xstate/react',
   '@xyflow/react',
   'react',
   'react-dom',

@@ -35,17 +35,18 @@ test.describe('a new visitor', () => {
   })
 })
 
-test('“Try it yourself” hands over the lesson’s servers, and Back leads to the lesson', async ({
+test('“What if…” hands over the lesson’s servers, and Back leads to the lesson', async ({
   raft,
   learn,
   view,
 }) => {
   await raft.visit('./?speed=1#/learn/first-leader/end')
-  await view.button('Try it yourself').click()
+  await view.button('What if…').click()
   await expect(view.sentence).toHaveText(/^Your turn/)
   await view.act('Crash', 'Crash S1')
   await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
   await expect(view.servers).toHaveCount(3)
+  await expect(raft.page).toHaveURL(/try=/)
   await raft.page.goBack()
   await learn.expectStep('The end.')
 })

@@ -24,7 +24,7 @@ test('axe finds nothing at the end of the story, on a laptop and a phone', async
   }
 })
 
-test('“Try it” hands over the servers of a step, and leads back to it', async ({
+test('“What if…” hands over the servers of a step, and leads back to it', async ({
   raft,
   learn,
   view,
@@ -35,7 +35,7 @@ test('“Try it” hands over the servers of a step, and leads back to it', asyn
   await learn.expectStep(story.say(step))
 
   await test.step('what the learner does there leaves the lesson as it was', async () => {
-    await view.button('Try it').click()
+    await view.button('What if…').click()
     await write(view)
     await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
     await view.act('Crash', 'Crash S2')
@@ -57,10 +57,9 @@ test('“Try it” hands over the servers of a step, and leads back to it', asyn
     await learn.expectStep(story.say(earlier + 1))
     await view.button('Back').click()
     await learn.expectStep(story.say(earlier))
-    await view.button('Try it').click()
-    await expect(view.button('Back to the lesson')).toBeVisible()
+    await view.button('What if…').click()
+    await view.act('Crash', 'Crash S3')
     await expect(view.button('Play')).toBeVisible()
-    // On a phone it is where “Try it” was, so a quick click would count as the second of a double click.
     await view.button('Back to the lesson').press('Enter')
     await learn.expectStep(story.say(earlier))
   })
@@ -74,11 +73,12 @@ test('“Try it” hands over the servers of a step, and leads back to it', asyn
       await raft.page.setViewportSize(viewport)
       await raft.visit('./?speed=1#/learn/in-15-minutes/catch-up')
       await learn.expectStep(story.say(step))
-      await view.button('Try it').press('Enter')
+      await view.button('What if…').press('Enter')
       await expect(view.text(/^Your turn/).first()).toBeVisible()
       for (const part of [view.server('S1'), view.server('S4'), view.actions, toLesson])
         await expect(part).toBeInViewport({ ratio: 0.99 })
       await view.expectNoScroll()
+      await view.act('Crash', 'Crash S3')
       await view.button('Previous step').click()
       await expect(toLesson).toBeInViewport({ ratio: 0.99 })
       await toLesson.press('Enter')
@@ -87,7 +87,7 @@ test('“Try it” hands over the servers of a step, and leads back to it', asyn
 
   await test.step('the way back survives a reload', async () => {
     await raft.page.setViewportSize({ width: 390, height: 844 })
-    await view.button('Try it').press('Enter')
+    await view.button('What if…').press('Enter')
     await write(view)
     await raft.reloadToBranch()
     await expect(view.entriesWith('S2', written)).toHaveAttribute('data-state', 'applied')
@@ -104,8 +104,9 @@ test('a lesson’s answers survive a reload in its “what if”', async ({ raft
   await expect(learn.reason).toContainText('Right.')
   await view.press('End')
   await learn.pressUntil('PageDown', 'The end.')
-  await view.button('Try it yourself').click()
-  await expect(view.button('Back to the lesson')).toBeVisible()
+  await view.button('What if…').click()
+  await view.act('Crash', 'Crash S2')
+  await expect(raft.page).toHaveURL(/try=/)
   await raft.page.reload()
   await expect(view.actions).toBeVisible()
   await raft.page.goBack()

@@ -11,7 +11,7 @@ import { createClusterStore } from '../src/playground/store/cluster-store'
 import { parseRoute, replacedLessons } from '../src/route'
 import { embedOptions } from '../src/ui/app/embed/embed-options'
 import { lessonFiles, readLesson } from '../src/course/lesson/course'
-import { findStep } from '../src/course/lesson/lesson'
+import { findStep } from '../src/deck/lesson'
 import { plainHeader } from '../src/core/world/testing/header'
 import { cli } from './cli/testing/cli'
 

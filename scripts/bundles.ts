@@ -11,7 +11,8 @@ const screenParts = [
   'ui/playground/debugger/StopBand.tsx',
 ]
 const sandbox = [...screenParts, 'ui/playground/stage/Flow.tsx']
-const link = ['ui/app/sharing/LinkPage.tsx', 'playground/debug/branches/open-branches.ts']
+const openBranches = 'playground/debug/branches/open-branches.ts'
+const link = ['ui/app/sharing/LinkPage.tsx', openBranches]
 const readLink = 'playground/sharing/read-run-link.ts'
 const readFile = 'playground/sharing/share-run.ts'
 const frame = 'ui/app/embed/open-embed.tsx'
@@ -19,7 +20,7 @@ const frame = 'ui/app/embed/open-embed.tsx'
 /** The lazy files of `src` that the commonest addresses need at once. The built files are cut to fit them. */
 const commonPages = {
   intro: ['ui/controls/header/MenuItems.tsx'],
-  lesson: ['ui/course/lesson/LessonPage.tsx'],
+  lesson: ['ui/course/lesson/LessonPage.tsx', openBranches],
   lessons: ['ui/course/pages/LearnPage.tsx'],
   sandbox,
   run: [...screenParts, ...link, readLink],
@@ -49,7 +50,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   solution: ['ui/course/pages/SolutionPage.tsx'],
   lab: ['lab/ui/LabPage.tsx'],
   trace: ['lab/ui/judge/CheckPage.tsx'],
-  'framed-lesson': [frame, 'ui/app/embed/FramedLesson.tsx'],
+  'framed-lesson': [frame, 'ui/app/embed/FramedLesson.tsx', openBranches],
   'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', storyMoves, ...link, readLink],
 }
 

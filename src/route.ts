@@ -43,8 +43,8 @@ const debugTabs = [
   'outlook',
 ] as const
 
-/** Where the learner is in a lesson, and what they have done in it. */
-export interface LessonPosition {
+/** Where the reader is in a deck, and what they have done in it. */
+export interface Position {
   /** Counted from 1, or `ending`. */
   readonly step: number
   /** The steps whose question was answered correctly. */
@@ -107,7 +107,7 @@ export interface LinkPage {
 /** The step of the closing slide, which follows the last sentence. */
 export const ending = Infinity
 
-export const firstPosition: LessonPosition = { step: 1, solved: [], moves: [] }
+export const firstPosition: Position = { step: 1, solved: [], moves: [] }
 
 /** Lessons that have left the course, and the lesson that each one's address and progress lead to. */
 export const replacedLessons: ReadonlyMap<string, string> = new Map([
@@ -563,9 +563,22 @@ export function demoLink(name: string): string {
   return `#/demo/${name}`
 }
 
+const demoPath = /^demos?\/([\w-]+)(?:\/(\d{1,9}))?$/u
+
 /** The name of the demo that a fragment opens, or null. */
 export function demoIn(fragment: string): string | null {
-  return /^demos?\/([\w-]+)$/u.exec(splitAddress(fragment).path)?.[1]?.toLowerCase() ?? null
+  return demoPath.exec(splitAddress(fragment).path)?.[1]?.toLowerCase() ?? null
+}
+
+/** The step that a demo's link names, counted from 1, or null. */
+export function demoStepIn(link: string): number | null {
+  return Number(demoPath.exec(splitAddress(link).path)?.[2]) || null
+}
+
+/** The link of a demo's step, with the same query. That of the first step names none. */
+export function withDemoStep(link: string, step: number): string {
+  const query = link.replace(/^[^?]*/u, '')
+  return `${demoLink(demoIn(link) ?? '')}${step === 1 ? '' : `/${step}`}${query}`
 }
 
 /** Whether a lesson is not one of the page's own. */

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 
 const model = ['core/lib', 'core/raft', 'core/kv', 'core/server', 'core/client', 'core/world']
-const engine = ['core', 'linearizability', 'runtime']
+const engine = ['core', 'linearizability', 'runtime', 'deck']
 const products = [...engine, 'course', 'playground']
 const debugging = [
   'playground/story',
@@ -41,6 +41,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'runtime/recording': ['core', 'runtime/adapters'],
   'runtime/scenario': engine,
   'runtime/board': engine,
+  deck: engine,
   course: engine,
   'playground/story': engine,
   'playground/debug': [...engine, 'playground/story'],
@@ -56,8 +57,9 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'ui/actions': [...products, 'ui/parts'],
   'ui/picture': [...engine, 'course', 'playground/story', 'ui/parts'],
   'ui/controls': sharedUi,
-  'ui/playground': sharedUi,
-  'ui/course': [...sharedUi, 'ui/playground'],
+  'ui/player': sharedUi,
+  'ui/playground': [...sharedUi, 'ui/player'],
+  'ui/course': [...sharedUi, 'ui/player', 'ui/playground'],
   'ui/app': [...products, 'ui'],
   bench: [...products, 'ui'],
   'lab/judge': ['core', 'linearizability'],
@@ -112,7 +114,6 @@ const packages: Readonly<Record<string, RegExp>> = {
   '@fontsource/ibm-plex-mono': /^src\/ui\/app\//,
   '@testing-library/dom': tests,
   '@testing-library/user-event': tests,
-  '@xstate/react': /^src\/(lab\/)?ui\//,
   '@xyflow/react': /^src\/(lab\/)?ui\//,
   acorn: /^src\/lab\/workshop\/sandbox\//,
   'acorn-walk': /^src\/lab\/workshop\/sandbox\//,

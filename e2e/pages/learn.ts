@@ -156,6 +156,19 @@ export class Learn {
     return this.page.locator('[data-sentence]')
   }
 
+  /** The app's sentence, once its picture stands still. */
+  get restingSentence(): Locator {
+    return this.page.locator('#root [data-sentence][aria-busy=false]')
+  }
+
+  /** Presses a key, and returns the next sentence that stands still. */
+  async turn(key: string): Promise<string> {
+    const before = await this.restingSentence.innerText()
+    await this.page.keyboard.press(key)
+    await expect(this.restingSentence).not.toHaveText(before, { useInnerText: true })
+    return this.restingSentence.innerText()
+  }
+
   get earlyStage(): Locator {
     return this.earlyText.locator('[data-stage]')
   }

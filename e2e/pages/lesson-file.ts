@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs'
 
-import { parseLesson } from '../../src/course/lesson/lesson'
+import { parseLesson } from '../../src/deck/lesson'
 import { lessonWords, type LessonWords } from '../../src/course/testing/lesson-words'
 
 const folder = new URL('../../src/course/', import.meta.url)

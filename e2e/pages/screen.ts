@@ -164,7 +164,7 @@ export class Screen {
     await this.item(item).click()
   }
 
-  /** Chooses an item of a menu in the bar of What if… and Try it. */
+  /** Chooses an item of a menu in the bar of What if… */
   async act(menu: 'Write' | 'Crash' | 'Cut' | 'More', item: string | RegExp): Promise<void> {
     await this.selectServerOf(item)
     await this.actions.getByRole('button', { name: menu, exact: true }).click()
@@ -188,7 +188,7 @@ export class Screen {
     await expect(this.page).toHaveURL(/[?&]try=/u)
   }
 
-  /** The four menus of What if… and Try it. */
+  /** The four menus of What if… */
   get actions(): Locator {
     return this.page.getByRole('group', { name: 'Actions' })
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { searchSize } from '../../core/lib/testing/search-size'
 import { chapters, lessonFiles, readLesson, type LessonFile } from '../lesson/course'
-import { answerWords, type Answer } from '../lesson/lesson'
+import { answerWords, type Answer } from '../../deck/lesson'
 import { isBreakIt } from '../lesson/puzzle'
 import {
   faultsIn,

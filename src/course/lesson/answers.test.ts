@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { builtAnswer } from './answers'
-import { answerWords, parseLesson, type Question } from './lesson'
+import { answerWords, parseLesson, type Question } from '../../deck/lesson'
 
 const parse = (lines: string) => parseLesson(`cluster S1 S2 S3 S4\nsay "Go."\n${lines}`)
 

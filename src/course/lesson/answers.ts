@@ -1,4 +1,4 @@
-import { answerWords, type Answer, type Question } from './lesson'
+import { answerWords, type Answer, type Question } from '../../deck/lesson'
 
 /** The answer that consists of what the learner has marked. Its reason says what is missing or wrongly marked. */
 export function builtAnswer(question: Question, marked: readonly Answer[]): Answer {

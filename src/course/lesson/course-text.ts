@@ -1,5 +1,5 @@
 import { fileText, readLesson } from './course'
-import type { Lesson } from './lesson'
+import type { Lesson } from '../../deck/lesson'
 import { questionText } from './question-text'
 
 /** The text of a lesson, a puzzle or a practice question. */

@@ -16,7 +16,7 @@ import {
 } from './outline'
 import { isBreakIt } from './puzzle'
 import { courseText } from './course-text'
-import { answerWords, type Lesson, type Question } from './lesson'
+import { answerWords, type Lesson, type Question } from '../../deck/lesson'
 import { picturePartNames, type PicturePart } from '../../runtime/scenario/language/picture-parts'
 import { sourceLinks } from './source-links'
 

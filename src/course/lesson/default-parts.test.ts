@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 
 import { usualParts } from '../../runtime/scenario/language/picture-parts'
 import { lessonFiles, readLesson } from './course'
-import { choosesOwnParts } from './default-parts'
+import { choosesOwnParts } from '../../deck/default-parts'
 
 /** A lesson exactly as 0.2.0 had it. Teachers began their own from these. */
 const textIn020 = (name: string) =>

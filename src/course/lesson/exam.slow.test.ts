@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { whatIfTexts } from '../what-if/what-if'
 import { chapters } from './course'
 import { examQuestions } from './exam'
-import { answerWords, type Question } from './lesson'
+import { answerWords, type Question } from '../../deck/lesson'
 
 const exams = Array.from({ length: 60 }, (_, seed) => examQuestions(seed))
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { builtAnswer } from './answers'
 import { answerIds, answerTo, examQuestions } from './exam'
-import type { Answer } from './lesson'
+import type { Answer } from '../../deck/lesson'
 
 const exam = examQuestions(1)
 const second = examQuestions('b1')

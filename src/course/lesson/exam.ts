@@ -6,7 +6,7 @@ import { practiceText } from '../practice/practice-text'
 import { builtAnswer } from './answers'
 import { readLesson } from './course'
 import { courseText } from './course-text'
-import type { Answer, Lesson, Question } from './lesson'
+import type { Answer, Lesson, Question } from '../../deck/lesson'
 import { inPrintedOrder, withRetiredAnswer } from './published-answers'
 
 /**

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import { chapters, lessonFiles, readLesson } from './course'
 import { glossary, splitAtGlossaryWords } from './glossary'
-import { answerWords } from './lesson'
+import { answerWords } from '../../deck/lesson'
 
 /** The words with which the course explains each entry of the glossary. */
 const explanations: Record<string, string> = {

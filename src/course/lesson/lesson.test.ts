@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
-import { findStep, linesTo, parseLesson, type Lesson } from './lesson'
+import { findStep, linesTo, parseLesson, type Lesson } from '../../deck/lesson'
 import { nameOfFile, shortLesson } from './outline'
 
 function lessonIn(text: string): Lesson {

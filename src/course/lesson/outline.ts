@@ -1,5 +1,5 @@
 import { practiceName, practiceOf, type Practice } from '../practice/practice'
-import { parseLesson, type Lesson } from './lesson'
+import { parseLesson, type Lesson } from '../../deck/lesson'
 
 /* The order of the course. Its texts are in `course.ts`, so that one lesson can be shown before the others have arrived. */
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { readLesson } from './course'
 import { courseText } from './course-text'
 import { answerTo, examQuestions, type ExamQuestion, type ExamSeed } from './exam'
-import { answerWords, type Answer, type Question } from './lesson'
+import { answerWords, type Answer, type Question } from '../../deck/lesson'
 import { idsOfWords } from './published-answers'
 
 /**

@@ -1,6 +1,6 @@
 import { appendOutcomes } from '../practice/replication-exercises'
 import { readOutcomes } from '../practice/service-exercises'
-import { answerWords, type Answer } from './lesson'
+import { answerWords, type Answer } from '../../deck/lesson'
 
 /*
  * The first release of the test stored the words of an answer instead of its id. The sentences in this file are those

@@ -1,5 +1,5 @@
 import { readLesson } from './outline'
-import type { Lesson } from './lesson'
+import type { Lesson } from '../../deck/lesson'
 
 /**
  * A puzzle with the goal under which it was first published, so that links and saved moves still fit. Null if

@@ -6,10 +6,10 @@ import { heldIn, queueOf } from '../../runtime/cluster/paused'
 import { entries } from '../../core/lib/persistent-map'
 import { entriesBetween, firstIndex, lastIndex } from '../../core/raft/index'
 import type { ServerSlot, World } from '../../core/world/world'
-import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
+import { lessonMoments } from '../../runtime/scenario/testing/lesson-moments'
 import { lessonFiles, readLesson } from './course'
 import { courseText } from './course-text'
-import { findStep } from './lesson'
+import { findStep } from '../../deck/lesson'
 
 /** One line for each released address `#/learn/NAME/STEP`. Lines may be added, but never changed. */
 const published = readFileSync('src/course/testing/published-steps.txt', 'utf8').trim().split('\n')

@@ -9,7 +9,7 @@ import type { Request } from '../../core/world/request'
 import type { InFlight, ServerSlot, World } from '../../core/world/world'
 import { clientOf, learner, statementsOf } from '../../runtime/scenario/language/syntax'
 import { faultOf } from '../../runtime/scenario/run/run-action'
-import type { Lesson } from './lesson'
+import type { Lesson } from '../../deck/lesson'
 
 /** One button of a puzzle's board. */
 export interface BoardMove {

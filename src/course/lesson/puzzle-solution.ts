@@ -1,7 +1,7 @@
 import { queryOf } from '../../route'
 import type { World } from '../../core/world/world'
 import { fileText, lessonFiles, readLesson } from './course'
-import type { Goal, Lesson } from './lesson'
+import type { Goal, Lesson } from '../../deck/lesson'
 import { publishedPuzzle } from './published-goals'
 import { hasHeld } from './puzzle'
 import { boardMoves, numberWrite } from './puzzle-moves'

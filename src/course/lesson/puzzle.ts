@@ -7,7 +7,7 @@ import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
 import type { Predicate } from '../../core/world/predicate/predicate'
 import type { World } from '../../core/world/world'
 import { requestReader, requestsOfRun } from '../../runtime/scenario/from-run/requests-in'
-import type { Goal, Lesson } from './lesson'
+import type { Goal, Lesson } from '../../deck/lesson'
 
 /** How far a run has brought the learner. */
 export interface Progress {

@@ -5,7 +5,7 @@ import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
-import type { Goal, Lesson } from './lesson'
+import type { Goal, Lesson } from '../../deck/lesson'
 import { progressIn, type Progress } from './puzzle'
 
 /** A puzzle in the simulator, from its first picture on. */

@@ -3,7 +3,7 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { formatLink } from '../../route'
-import type { Lesson } from './lesson'
+import type { Lesson } from '../../deck/lesson'
 import { actionsIn } from './puzzle'
 import { boardMoves } from './puzzle-moves'
 

@@ -3,7 +3,7 @@ import { currentConfiguration, lastIndex, votersOf, type RaftNode } from '../../
 import { diskOf } from '../../core/world/disk-of'
 import type { World } from '../../core/world/world'
 import { readLesson, type LessonFile } from '../lesson/course'
-import type { Lesson } from '../lesson/lesson'
+import type { Lesson } from '../../deck/lesson'
 import { boardMessages, boardMoves, numberWrite } from '../lesson/puzzle-moves'
 import { startAttempt, type Attempt } from '../lesson/simulated-attempt'
 

@@ -7,7 +7,7 @@ import {
   type Lesson,
   type LessonStep,
   type Question,
-} from '../lesson/lesson'
+} from '../../deck/lesson'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { startScenario } from '../../runtime/scenario/run/run'
 

@@ -1,5 +1,5 @@
 import { solutionOf } from '../lesson/answers'
-import { answerWords, findStep, type Lesson } from '../lesson/lesson'
+import { answerWords, findStep, type Lesson } from '../../deck/lesson'
 
 /** The words of a lesson or puzzle, so that tests needn't quote them. Steps are counted from 1. */
 export interface LessonWords {

@@ -1,5 +1,5 @@
 import { fileText, readLesson } from '../lesson/course'
-import { answerWords } from '../lesson/lesson'
+import { answerWords } from '../../deck/lesson'
 import { whatIfTexts } from '../what-if/what-if'
 import { predictions } from './break-it-claims'
 

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi, type MockInstance } from 'vitest'
 
 import { examQuestions } from '../../course/lesson/exam'
-import { answerWords } from '../../course/lesson/lesson'
+import { answerWords } from '../../deck/lesson'
 import { TraceBuilder } from '../judge/traces/testing/trace-builder'
 import { navigate } from '../../playground/store/navigate'
 import { workshopPage } from '../../route'

@@ -283,22 +283,6 @@ describe('the own cluster', () => {
   })
 })
 
-describe('the user’s fork', () => {
-  it('is not marked as watched when it is continued during a lesson’s act', async () => {
-    await debug.request(timeout)
-    await debug.fork()
-    const { live: left } = debug.state()
-    await debug.byLesson(async () => {
-      await debug.load(newWorld({ ...plainHeader, run: 'lesson' }))
-      await debug.continueBranch(left)
-    })
-    const { branches, live } = debug.state()
-    const fork = branches.find(({ id }) => id === live)
-    expect(fork?.name).toBe('fork 1')
-    expect(fork?.isWatched).not.toBe(true)
-  })
-})
-
 describe('a run from elsewhere', () => {
   it('opens beside those that are there, at the same moment, with the same hash', async () => {
     await debug.request(timeout)

@@ -9,20 +9,21 @@ import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
 import { lessons } from '../../runtime/scenario/testing/scenario-files'
 import { openDebugger } from '../debug/open-debugger'
-import { recordScenario } from '../debug/rules/record-scenario'
+import { played } from '../../deck/testing/played'
 import { shownBranch } from '../store/debug-store'
 import { inDetail, storyOf } from '../story/story'
 import { extendTimeline, newTimeline } from '../story/timeline/timeline'
 import { gapsOfStory } from '../testing/completeness'
 import { checkStory } from '../testing/false-claims'
 import { demos, findDemo } from './demos'
-import { recordDemo, textOfDemo, type Frame } from './record-demo'
+import { makeDemoDeck, type SlideMarks } from './demo-deck'
+import { castOfDemo, textOfDemo } from './demo-text'
 
 const sentencesOf = async (name: string) =>
-  (await recordDemo(findDemo(name) ?? expect.unreachable())).substeps.map((each) => each.sentence)
+  (await makeDemoDeck(findDemo(name) ?? expect.unreachable())).substeps.map((each) => each.sentence)
 
 it.each(demos)('the story of $name is complete and true', async (demo) => {
-  const { run, substeps } = await recordDemo(demo)
+  const { run, substeps } = await makeDemoDeck(demo)
   const first = newWorld(run.header)
   const steps = [...replayFrom(first, run)]
   expect(run.moment).toBe(substeps[0]?.event)
@@ -38,12 +39,12 @@ it.each(demos)('the whole run of $name is told in detail', async ({ name }) => {
 })
 
 describe.each(demos)('the talk $name', (demo) => {
-  it('goes from its question to an answer, in at most twelve frames of two lines', async () => {
-    const { frames, substeps } = await recordDemo(demo)
-    const sentences = frames.map(({ sentence }) => sentence)
-    expect(sentences.map((each) => each.endsWith('?'))).toEqual(frames.map((_, i) => i === 0))
-    expect(frames[0]?.world.count).toBeLessThan(substeps[0]?.event ?? 0)
-    expect(frames.length).toBeLessThanOrEqual(12)
+  it('goes from its question to an answer, in at most twelve slides of two lines', async () => {
+    const { deck, marks, substeps } = await makeDemoDeck(demo)
+    const sentences = deck.slides.map(({ sentence }) => sentence)
+    expect(sentences.map((each) => each.endsWith('?'))).toEqual(marks.map((_, i) => i === 0))
+    expect(marks[0]?.world.count).toBeLessThan(substeps[0]?.event ?? 0)
+    expect(marks.length).toBeLessThanOrEqual(12)
     expect(sentences.filter(({ length }) => length > 130)).toEqual([])
   })
 
@@ -56,12 +57,12 @@ describe.each(demos)('the talk $name', (demo) => {
     expect(unchecked).toEqual([])
   })
 
-  it('has each frame at a moment of its own, which its opened run has too', async () => {
-    const { run, frames } = await recordDemo(demo)
+  it('has each slide at a moment of its own, which its opened run has too', async () => {
+    const { run, deck, marks } = await makeDemoDeck(demo)
     const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
     const { branch, beside } = await cluster.open(run)
-    const places = frames.map(({ isOtherEnding, world }) => ({
-      branch: isOtherEnding ? (beside ?? '') : branch,
+    const places = marks.map(({ world }, i) => ({
+      branch: deck.slides[i]?.point?.run === 1 ? (beside ?? '') : branch,
       world,
     }))
     for (const place of places) {
@@ -69,7 +70,7 @@ describe.each(demos)('the talk $name', (demo) => {
       expect(worldHash(opened)).toBe(worldHash(place.world))
     }
     expect(new Set(places.map((each) => `${each.branch} ${each.world.count}`)).size).toBe(
-      frames.length,
+      marks.length,
     )
     expect(cluster.state().branches.flatMap(({ divergence }) => divergence ?? [])).toEqual([])
   })
@@ -77,24 +78,24 @@ describe.each(demos)('the talk $name', (demo) => {
 
 it.each(['election', 'split-vote'])('in %s, every timer runs out by itself', async (name) => {
   const demo = findDemo(name) ?? expect.unreachable()
-  const { frames, parts } = await recordDemo(demo)
+  const { deck } = await makeDemoDeck(demo)
   expect(textOfDemo(demo)).not.toMatch(/^timeout /mu)
-  expect(parts).toContain('timers')
-  expect(frames.map(({ sentence }) => sentence).join()).toMatch(/random.*heartbeat/su)
+  expect(castOfDemo(demo).parts).toContain('timers')
+  expect(deck.slides.map(({ sentence }) => sentence).join()).toMatch(/random.*heartbeat/su)
 })
 
 it('Figure 8 has the paper’s five panels, with its terms', async () => {
-  const { frames } = await recordDemo(findDemo('figure-8') ?? expect.unreachable())
-  const logsOf = ({ world }: Frame) =>
+  const { deck, marks } = await makeDemoDeck(findDemo('figure-8') ?? expect.unreachable())
+  const logsOf = ({ world }: SlideMarks) =>
     Object.values(world.servers).map((slot) =>
       entriesOf(logOf(slot))
         .map(({ term }) => term)
         .join(''),
     )
   const panels = Object.fromEntries(
-    frames.flatMap((frame) => {
-      const panel = /^\((\w)\)/u.exec(frame.sentence)?.[1]
-      return panel === undefined ? [] : [[panel, logsOf(frame).join(' ')]]
+    marks.flatMap((slide, i) => {
+      const panel = /^\((\w)\)/u.exec(deck.slides[i]?.sentence ?? '')?.[1]
+      return panel === undefined ? [] : [[panel, logsOf(slide).join(' ')]]
     }),
   )
   expect(panels).toEqual({
@@ -107,7 +108,7 @@ it('Figure 8 has the paper’s five panels, with its terms', async () => {
 })
 
 it('a leader goes back for the follower whose refusal was told', async () => {
-  const { substeps } = await recordDemo(findDemo('leader-crash') ?? expect.unreachable())
+  const { substeps } = await makeDemoDeck(findDemo('leader-crash') ?? expect.unreachable())
   const refusal = substeps.findIndex(({ title }) => title.includes('refuses S2'))
   const [refuses = '', goesBack] = substeps.slice(refusal).map(({ sentence }) => sentence)
   expect(goesBack).toContain(/S[1-9]/u.exec(refuses)?.[0])
@@ -120,7 +121,7 @@ it('a leader goes back for the follower whose refusal was told', async () => {
 })
 
 it('answers without any vote do not suggest that some server has voted', async () => {
-  const { first, steps } = await recordScenario(`cluster S1 S2 S3 S4 S5
+  const { first, steps } = await played(`cluster S1 S2 S3 S4 S5
 crash S5
 timeout S1
 settle
@@ -172,8 +173,8 @@ it('a write that begins before an earlier step has ended is told from its beginn
 it.each(demos)(
   'after a takeover in $name, the followers do not time out together',
   async (demo) => {
-    const { frames } = await recordDemo(demo)
-    for (const { world } of frames) {
+    const { marks } = await makeDemoDeck(demo)
+    for (const { world } of marks) {
       const deadlines = Object.values(world.servers).flatMap(({ server }) =>
         server?.raft.role.type === 'follower' ? [server.raft.role.electionDeadline] : [],
       )
@@ -183,7 +184,7 @@ it.each(demos)(
 )
 
 it.each(demos)('a write after $name needs no new session, and is executed', async (demo) => {
-  const { run } = await recordDemo(demo)
+  const { run } = await makeDemoDeck(demo)
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   await cluster.open(run)
   await cluster.move('end')
@@ -200,7 +201,7 @@ it.each(demos)('a write after $name needs no new session, and is executed', asyn
 })
 
 it('a replacement marks the entry that the old leader has lost while it stepped down', async () => {
-  const { substeps } = await recordDemo(findDemo('partition') ?? expect.unreachable())
+  const { substeps } = await makeDemoDeck(findDemo('partition') ?? expect.unreachable())
   const [stepDown, replacement] = substeps.slice(-3)
   expect(replacement?.changesFrom).toBe(stepDown?.event)
 })

@@ -266,7 +266,7 @@ function leftRuns(
 ): readonly LeftRun[] {
   const { own, live, moment, branches, breakpoints, pausedAt } = cluster.state()
   const saved = [...ids].flatMap((id) =>
-    branches.filter((each) => each.id === id && each.origin !== 'blank' && each.isWatched !== true),
+    branches.filter((each) => each.id === id && each.origin !== 'blank'),
   )
   const isElsewhere = moment !== null && saved.every(({ id }) => id !== moment.branch)
   const elsewhere = isElsewhere && {

@@ -4,13 +4,22 @@ import type { Request } from '../../core/world/request'
 import { addNotice, dismissNotices, type NoticeStore } from './cluster-store'
 import { currentEntry, dropWaitingWrites, pushEntry, replaceEntry } from './history-entry'
 import { withPage } from './navigate'
-import { formatRoute, isRouteLike, modeOf, parseRoute, whatIfIn, type Page } from '../../route'
+import {
+  formatRoute,
+  isRouteLike,
+  modeOf,
+  parseRoute,
+  watchesDemo,
+  whatIfIn,
+  withDemoStep,
+  type Page,
+} from '../../route'
 import { grains, type DialogName, type ViewState, type ViewStore } from './selection-store'
 
 /**
  * Opens the page that the address names, now and after the browser's Back and Forward, and writes the address of every
  * page that the view moves to. Another page gets a new history entry, and so does a dialog. Another step of a lesson
- * doesn't.
+ * or a demo doesn't.
  *
  * A frame shares its history with the page around it, so it adds no entries and saves nothing in them.
  */
@@ -102,6 +111,7 @@ export function withSavedAnswers(page: Page): Page {
 
 /** The address of a page without its step. */
 function addressWithoutStep(page: Page): string {
+  if (watchesDemo(page)) return withDemoStep(formatRoute(page), 1)
   return formatRoute('step' in page ? { ...page, step: null } : page)
 }
 
@@ -154,10 +164,8 @@ const entrySchema = v.object({
   whatIfMoment: v.fallback(v.nullable(momentSchema), null),
   /** The title of the lesson, which its “what if” goes on showing. */
   lessonTitle: v.fallback(v.string(), ''),
-  /** The event at which a lesson has handed over, and the parts of the picture that it has shown until then. */
-  tryIt: v.fallback(v.nullable(v.object({ event: v.number(), parts: v.array(v.string()) })), null),
-  /** The frame of the talk at a link, from 0. The stills' pager writes it too (`show-still.ts`). */
-  frame: v.fallback(v.nullable(v.object({ link: v.string(), index: v.number() })), null),
+  /** The parts of the picture that a lesson has shown before its “what if”. */
+  partsMet: v.fallback(v.nullable(v.array(v.string())), null),
   /** The text of the board that is being edited, and the link of its run, which is null in the sandbox. */
   board: v.fallback(v.nullable(v.object({ link: v.nullable(v.string()), text: v.string() })), null),
   /** The address of the test that has led to a run. */

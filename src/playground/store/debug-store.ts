@@ -1,7 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import { weakMemoize } from '../../core/lib/memoize'
-import { createTaskQueue, type TaskQueue } from '../../runtime/cluster/task-queue'
 import { versionOf, type Branch, type DebugState, type Debugger } from '../debug/debugger'
 
 /** The user's position in time and among the branches, as the debugger reports it. */
@@ -39,9 +37,6 @@ export function asInLiveBranch(
   const violations = branches.find(({ id }) => id === live)?.violations ?? []
   return violations.find(({ invariant }) => invariant === found.invariant) ?? found
 }
-
-/** Players use a cluster one after the other: in a frame or the editor, a closed one may still be loading its servers. */
-export const lessonQueue = weakMemoize<Debugger, TaskQueue>(() => createTaskQueue())
 
 /** Changes with each new cluster, and not with a fork. */
 export function firstBranchId({ branches }: DebugState): string {

@@ -39,15 +39,9 @@ export async function takeOverLesson(
   const { cluster, viewStore, place } = stores
   // The address must not name a run that a reload would not find.
   await place?.untilSaving()
-  // After Back, the step is a past moment of the lesson's run.
+  // A slide is a past moment of the lesson's recording.
   if (cluster.state().moment !== null) await cluster.fork()
-  const { branches, live } = cluster.state()
-  // The lesson's other runs would mean nothing to the learner under Branches.
-  for (const { id, beginning } of branches) {
-    cluster.label(id, id === live ? { name: 'what if' } : { isWatched: true })
-    if (beginning.type === 'declared')
-      cluster.label(id, { beginning: { ...beginning, type: 'lesson' } })
-  }
+  cluster.label(cluster.state().live, { name: 'what if' })
   viewStore.setState({ selection: null })
   if (viewStore.getState().route.page === 'lesson') showWhatIf(stores, tab)
 }
@@ -58,7 +52,7 @@ export async function leaveWhatIf({ cluster, viewStore }: Stores): Promise<void>
   const left = withoutWhatIf(linkOf(route) ?? '')
   // A visitor who has come from a talk or a lesson to the debugger returns there.
   const hasAskedForPanel =
-    sourceOf(left) !== 'lesson' && savedInEntry().frame?.link !== withoutPanel(left)
+    sourceOf(left) !== 'lesson' && savedInEntry().moment?.link !== withoutPanel(left)
   const link = hasAskedForPanel ? left : withoutPanel(left)
   const { branches, shown } = cluster.state()
   // A demo's other ending is a branch too, so the nearest one counts.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { parseScenario } from '../../runtime/scenario/language/parse'
-import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
+import { lessonMoments } from '../../runtime/scenario/testing/lesson-moments'
 import { offerOf } from './action'
 import { clusterActions, minorityOf } from './cluster-actions'
 

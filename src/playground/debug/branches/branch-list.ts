@@ -1,16 +1,8 @@
 import type { Branch, DebugState } from '../debugger'
-import { lineOf } from './branch-relations'
 
-/** The branches to offer the user. One that was only watched is left out, unless one in use continues it. */
-export function listedBranches({
-  branches,
-  shown,
-  live,
-}: Pick<DebugState, 'branches' | 'shown' | 'live'>): readonly Branch[] {
-  const used = branches.filter(({ isWatched }) => isWatched !== true).map(({ id }) => id)
-  const lines = [shown, live, ...used].flatMap((id) => lineOf(branches, id))
-  const needed = new Set(lines.map(({ branch }) => branch))
-  return branches.filter(({ id, origin }) => origin !== 'blank' && needed.has(id))
+/** The branches to offer the user. */
+export function listedBranches({ branches }: Pick<DebugState, 'branches'>): readonly Branch[] {
+  return branches.filter(({ origin }) => origin !== 'blank')
 }
 
 /** The branch to compare another one with: its original or its parent, else a fork or a sibling of it, else any. */

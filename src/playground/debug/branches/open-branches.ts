@@ -59,8 +59,10 @@ export async function addFork(
   // Random, so that it doesn't replace a branch that an earlier page has stored.
   const id = `future-${Math.random().toString(36).slice(2, 10)}`
   const header = { ...left.header, run: id }
-  const fork = { id, name: freeName(tree, name), header, parent, records, stood: [] }
-  await add(tree, { ...left, header }, { ...fork, origin: 'fork' }, () => {})
+  // Like every fork, it begins with time paused.
+  const stood = left.perMille > 0 ? [left.count] : []
+  const fork = { id, name: freeName(tree, name), header, parent, records, stood }
+  await add(tree, { ...pausedIfForked(left, stood), header }, { ...fork, origin: 'fork' }, () => {})
   return id
 }
 

@@ -1,6 +1,6 @@
 import type { World } from '../../../core/world/world'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
+import { lessonMoments } from '../../../runtime/scenario/testing/lesson-moments'
 
 /** The world at the end of a scenario. */
 export async function worldAfter(text: string): Promise<World> {

@@ -7,7 +7,7 @@ import { defaultRaftOptions, paperOptions, serverId } from '../../../core/raft/i
 import { worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
+import { lessonMoments } from '../../../runtime/scenario/testing/lesson-moments'
 import {
   add,
   crashFollower,

@@ -91,22 +91,6 @@ it('a paused run keeps the speed that its page began with', async () => {
   expect(cluster.state().speed).toBe(perMille / 1000)
 })
 
-it('a reload leaves out a branch that was only watched, and the own cluster runs on', async () => {
-  const first = await openPage()
-  const { own } = first.cluster.state()
-  await write(first.cluster, '1')
-  const { perMille } = await endOf(first.cluster)
-  await first.cluster.byLesson(async () => {
-    await first.cluster.load(await endOf(first.cluster))
-    await first.cluster.requestLive({ type: 'setSpeed', speed: 0.01 })
-  })
-  const { cluster, storedNames } = await reload(first)
-  expect(cluster.state()).toMatchObject({ live: own, branches: [{ id: own }] })
-  expect(await storedNames()).toEqual([])
-  await expect.poll(() => cluster.isPlaying()).toBe(true)
-  expect(cluster.state().speed).toBe(perMille / 1000)
-})
-
 it('a write that was acknowledged after the last recording survives a crash', async () => {
   const first = await openPage()
   await write(first.cluster, '1')

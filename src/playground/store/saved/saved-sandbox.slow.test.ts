@@ -339,13 +339,12 @@ describe('an act in the past', () => {
 })
 
 describe('the stored branches', () => {
-  it('leave out the own cluster, an opened run and what was only watched', async () => {
+  it('leave out the own cluster and an opened run', async () => {
     const { cluster, hide, storedNames } = await openUsedPage()
-    await cluster.byLesson(() => cluster.fork())
     await cluster.open((await recordRuleRun('rememberVote')).run)
     await cluster.fork()
     hide()
-    await expect.poll(storedNames).toEqual(['fork 2'])
+    await expect.poll(storedNames).toEqual(['fork 1'])
   })
 
   it('lose an unnamed one first, and a notice says which', async () => {

@@ -154,11 +154,11 @@ async function listBranches(
 }
 
 /** The own branch is saved with the last runs. If it is also among the stored ones, it is kept up to date there, because those outlast a new cluster. */
-function isKept({ id, origin, isNamed, isWatched }: Branch, own: string): boolean {
+function isKept({ id, origin, isNamed }: Branch, own: string): boolean {
   if (isNamed) return true
   if (id === own)
     return keptBranchesStore.getState().branches?.some((kept) => kept.id === id) === true
-  return isWatched !== true && origin !== 'opened'
+  return origin !== 'opened'
 }
 
 function deletedWords(deleted: readonly KeptBranch[]): string {

@@ -5,7 +5,7 @@ import { parseScenario } from '../language/parse'
 import { statementsOf } from '../language/syntax'
 import mailed from '../testing/pasted/lesson-wrapped-by-mail.raft?raw'
 import joined from '../testing/pasted/two-lessons-joined.raft?raw'
-import { lessonMoments } from './lesson-moments'
+import { lessonMoments } from '../testing/lesson-moments'
 import { recordingsOfEvents } from './recordings-of-events'
 
 // Both lessons were made by an earlier release. In the first, S1 stores three values. In the second, S2 crashes.

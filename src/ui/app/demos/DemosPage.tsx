@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 
 import type { World } from '../../../core/world/world'
 import { demos, type Demo } from '../../../playground/demos/demos'
-import { recordDemo } from '../../../playground/demos/record-demo'
+import { makeDemoDeck } from '../../../playground/demos/demo-deck'
 import { setPresenting } from '../../../playground/store/navigate'
 import { demoLink, lessonLink } from '../../../route'
 import { Card, ListPage } from '../../course/pages/CourseList'
@@ -74,6 +74,6 @@ function DemoCard({ demo }: { readonly demo: Demo }) {
 async function previewOf(
   demo: Demo,
 ): Promise<{ readonly world: World | null; readonly steps: number }> {
-  const { frames } = await recordDemo(demo)
-  return { world: frames[Math.floor(frames.length / 2) - 1]?.world ?? null, steps: frames.length }
+  const { marks } = await makeDemoDeck(demo)
+  return { world: marks[Math.floor(marks.length / 2) - 1]?.world ?? null, steps: marks.length }
 }

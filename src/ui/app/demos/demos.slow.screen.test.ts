@@ -13,7 +13,7 @@ const has = (name: string, count = 1) => becomes(() => controls(name).length, co
 
 async function tryLesson(): Promise<OpenedApp> {
   const app = await openSlides('#/learn/in-15-minutes/catch-up')
-  await app.press('Try it')
+  await app.press('What if…')
   await has('Back to the lesson')
   return app
 }

@@ -1,9 +1,9 @@
-import { parseLesson } from '../../../course/lesson/lesson'
+import { parseLesson } from '../../../deck/lesson'
 import type { Demo } from '../../../playground/demos/demos'
-import { textOfDemo } from '../../../playground/demos/record-demo'
+import { textOfDemo } from '../../../playground/demos/demo-text'
 import { printLesson } from '../../course/lesson/Handout'
 
-/** Prints the picture and the sentence of each frame. With a title, a demo's file is a lesson. */
+/** Prints the picture and the sentence of each slide. With a title, a demo's file is a lesson. */
 export async function printDemo(demo: Demo): Promise<void> {
   const text = `title "${demo.title}"\nabout "${demo.question}"\n${textOfDemo(demo)}`
   const lesson = parseLesson(text)

@@ -61,7 +61,7 @@ async function seenAfterEach(address: string, takeOver: string | null, isByMouse
 it.each([
   ['the sandbox', '#/sandbox', null],
   ['a demo', '#/demo/write', 'What if…'],
-  ['a lesson', '#/learn/in-15-minutes/followers-apply', 'Try it'],
+  ['a lesson', '#/learn/in-15-minutes/followers-apply', 'What if…'],
 ])('ten things by mouse and by script give the same run in %s', async (_, address, takeOver) => {
   const byMouse = await seenAfterEach(address, takeOver, true)
   expect(await seenAfterEach(address, takeOver, false)).toEqual(byMouse)

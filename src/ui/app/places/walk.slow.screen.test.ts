@@ -6,7 +6,6 @@ import { searchSeeds } from '../../../core/lib/testing/search-size'
 import { serverId } from '../../../core/raft/index'
 import { worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
-import { readLesson } from '../../../course/lesson/course'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { navigate } from '../../../playground/store/navigate'
 import { momentOf, savedMomentOf } from '../../../playground/store/page-moment'
@@ -15,7 +14,7 @@ import { hasOwnRun, lessonPage, linkOf, parseRoute, whatIfIn } from '../../../ro
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { copyToSandbox } from '../../actions/copy-to-sandbox'
 import { goLive } from '../../actions/playback/live'
-import { startLessonRun } from '../../course/player/lesson-run'
+import { projected } from '../../player/testing/projected'
 import type { Stores } from '../../parts/stores'
 import { openLink } from '../sharing/open-link'
 import { listenersOf } from '../testing/listeners'
@@ -44,8 +43,7 @@ function openTab(savedAs: string, run: string) {
     opened = stores
     if (isNew && route.page === 'link') return openLink(route, stores, () => {}).then(settle)
     if (isNew && route.page === 'lesson') {
-      const lesson = readLesson({ name: lessonName, text: lessonText })
-      await startLessonRun(lesson, stores.cluster).show(0)
+      await (await projected(lessonText, stores.cluster)).show(0)
     }
     await places.reopening()
     await stores.cluster.settled()
@@ -127,7 +125,7 @@ it.each(searchSeeds({ usual: 4, nightly: 30 }))(
       next: [() => !isSandbox() && hasTools(), () => tab.shown().cluster.move('nextStep')],
       link: [() => true, () => navigate(tab.shown().viewStore, parseRoute(pick(links))!)],
       lesson: [hasTools, () => navigate(tab.shown().viewStore, lessonPage(lessonName))],
-      tryIt: [() => !hasTools(), () => takeOverLesson(tab.shown())],
+      takeOver: [() => !hasTools(), () => takeOverLesson(tab.shown())],
       leave: [isWhatIf, () => leaveWhatIf(tab.shown())],
       copy: [
         () => isWhatIf() && keysIn(tab.shown()).includes(lastOnPage),

@@ -253,7 +253,7 @@ it('lists only the branches that a lesson’s “what if” continues', async ()
     'cluster S1 S2 S3\nmark a\nsay "One."\nfork a\ncrash S1\nsay "Two."\nfork a\nsay "Three."'
   const app = await visit(`${scenarioLink(text)}&step=end`)
   await waitFor(() => expect(app.cluster.state().branches).toHaveLength(4))
-  await app.press('Try it yourself')
+  await app.press('What if…')
   await arrivesAt(/[?&]try=/u)
   await app.press('More', await one('[aria-label=Actions]'))
   await app.press('The whole run in detail')

@@ -76,7 +76,6 @@ async function load(
       // With its branch, because a reload or the Back button must not start it again.
       return debugPage('chaos', withWhatIf(link, stores.cluster.state().live))
     case 'whatIf':
-      if (sourceOf(link) === 'demo') await (await import('./open-demo')).restoreTalk(link, stores)
       return (await import('./open-saved-page')).openWhatIf(link, stores)
     case 'opened':
       return (await import('./open-saved-page')).openSavedFile(link, stores, onProgress)

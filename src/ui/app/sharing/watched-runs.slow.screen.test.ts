@@ -4,7 +4,7 @@ import { serverId } from '../../../core/raft/index'
 import { keptRun } from '../../../playground/debug/branches/branch-file'
 import { maxBranches } from '../../../playground/debug/branches/save-branch'
 import { demos, type Demo } from '../../../playground/demos/demos'
-import { recordDemo } from '../../../playground/demos/record-demo'
+import { makeDemoDeck } from '../../../playground/demos/demo-deck'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { ruleLink } from '../../../route'
 import { openIndexedDbBranches, type Shelf } from '../../../runtime/adapters/branches-indexeddb'
@@ -235,7 +235,7 @@ describe('the sandbox’s stored branches', () => {
 describe('demos that an earlier release has stored', () => {
   /** Stores a demo as release 4637d8b6 did: its first opening has no numbers. */
   async function storeDemo(demo: Demo, opening: number, given?: string): Promise<void> {
-    const { run } = await recordDemo(demo)
+    const { run } = await makeDemoDeck(demo)
     const id = `demo-${demo.name}${opening === 1 ? '' : `.${opening}`}`
     const name = given ?? `${demo.title}${opening === 1 ? '' : ` (${opening})`}`
     const row = { id, name, length: run.records.length }
@@ -263,7 +263,7 @@ describe('demos that an earlier release has stored', () => {
     for (let opening = 2; opening <= 10; opening++) await storeDemo(write, opening)
     const app = await visit()
     await openStoredBranch(app, 'A write (10)')
-    expect(shown(app).length).toBe((await recordDemo(write)).run.records.length)
+    expect(shown(app).length).toBe((await makeDemoDeck(write)).run.records.length)
     await app.press('Back to my run')
     await fork(app, maxBranches)
     expect((await stored()).names).toEqual([...leftBy(maxBranches), 'my demo'].toSorted())

@@ -3,24 +3,24 @@ import { renderToString } from 'react-dom/server'
 import { prerender } from 'react-dom/static'
 
 import { lessonFiles, readLesson, type LessonFile } from '../../../course/lesson/course'
-import { findStep, stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { findStep, stepLabel, type Lesson } from '../../../deck/lesson'
+import { makeDeck } from '../../../deck/make-deck'
 import { requiredPart } from '../../../course/lesson/outline'
 import { demos, runOfDemo, type Demo } from '../../../playground/demos/demos'
-import { recordDemo } from '../../../playground/demos/record-demo'
+import { makeDemoDeck } from '../../../playground/demos/demo-deck'
+import { castOfDemo } from '../../../playground/demos/demo-text'
 import { createViewStore } from '../../../playground/store/selection-store'
-import { lessonLink, lessonPage, type StepLabel } from '../../../route'
+import { firstPosition, lessonLink, lessonPage, type StepLabel } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { Header } from '../../controls/header/Header'
 import { LessonSlidePage } from '../../course/lesson/LessonPage'
-import { LessonPlayer } from '../../course/player/lesson-player'
-import { positionIn } from '../../course/player/position'
-import { rehearse } from '../../course/player/rehearsal'
+import { createLessonPlayer } from '../../course/lesson/use-lesson-player'
 import { openStores, StoresContext, openStoresIn, type Stores } from '../../parts/stores'
 import { FirstSizeContext } from '../../parts/use-size'
+import { projectOnDebugger } from '../../player/debugger-projector'
 import { DemoBar, DemoHeading } from '../../playground/talk/DemoBar'
-import { specOfTalk, stepOfFrame, TalkLayout } from '../../playground/talk/TalkLayout'
-import { showFrame } from '../../playground/talk/use-talk'
+import { specOfTalk, stepOfSlide, TalkLayout } from '../../playground/talk/TalkLayout'
 import styles from '../App.module.css'
 import { createMarkup } from './markup'
 import type { Drawing, StepStill, Stills } from './pager'
@@ -53,24 +53,27 @@ export async function drawAll(): Promise<Record<string, Stills>> {
 }
 
 export async function drawDemo(demo: Demo): Promise<Stills> {
-  const { run, ...talk } = await recordDemo(demo)
+  const { deck, marks, run } = await makeDemoDeck(demo)
   const { markup, add } = createMarkup()
   const stores = openStores(openSimulatedCluster(emptyHeader), {})
-  await stores.cluster.open(run)
+  const { branch, beside } = await stores.cluster.open(run)
   const steps: StepStill[] = []
-  const { length } = talk.frames
-  for (const [index, frame] of talk.frames.entries()) {
-    await showFrame(stores.cluster, frame, false)
+  const { length } = deck.slides
+  for (const [index, { point, sentence }] of deck.slides.entries()) {
+    const marked = marks[index]
+    if (point === null || marked === undefined)
+      throw new Error(`Step ${index + 1} of ${demo.name} has no picture.`)
+    await stores.cluster.goTo(point.event, [branch, beside][point.run] ?? branch)
     const page = (
       <TalkLayout
         title={demo.title}
         heading={<DemoHeading demo={demo} />}
-        spec={specOfTalk(talk)}
-        step={stepOfFrame(frame)}
-        sentence={frame.sentence}
+        spec={specOfTalk(castOfDemo(demo))}
+        step={stepOfSlide(marked)}
+        sentence={sentence}
         isMarked={index === 0 || index === length - 1}
       >
-        <DemoBar index={index} frames={length} move={() => {}} onWhatIf={() => {}} />
+        <DemoBar index={index} slides={length} move={() => {}} onWhatIf={() => {}} />
       </TalkLayout>
     )
     const drawings = await drawIn(talkLayouts, stores, () => page, add)
@@ -85,28 +88,33 @@ export async function drawLesson(file: LessonFile): Promise<LessonStills> {
   const { markup, add } = createMarkup()
   const viewStore = createViewStore({ route: { ...lessonPage(file.name), isPresenting: false } })
   const stores = openStoresIn(openSimulatedCluster(emptyHeader), viewStore)
-  const player = new LessonPlayer(
-    lesson,
-    positionIn(viewStore, file.name, lesson),
-    rehearse(lesson),
-  )
+  const deck = await makeDeck(lesson)
   const steps: LessonStill[] = []
   const required = requiredPart(file.name, lesson).steps.length
   // A puzzle's later steps are its solution, which is reached from the puzzle.
   const count = lesson.goal === null ? lesson.steps.length : 1
-  // Backwards, because a player would play the motion to a next step.
-  for (let index = count - 1; index >= 0; index--) {
-    player.goTo(index + 1)
-    player.playback.setState(await player.startOf(index, false))
-    const { still } = player.playback.getState()
-    if (still?.world == null) throw new Error(`Step ${index + 1} of ${file.name} has no picture.`)
+  const projector = projectOnDebugger(stores.cluster, deck)
+  for (const [index, { point, before, sentence }] of deck.slides.slice(0, count).entries()) {
+    if (point === null) throw new Error(`Step ${index + 1} of ${file.name} has no picture.`)
+    await projector.show(point)
+    // The player is not started, so the page says that it is still busy.
+    const unstarted = createLessonPlayer(lesson, deck, stores.cluster, {
+      ...firstPosition,
+      step: index + 1,
+    })
+    const state = {
+      ...unstarted.state(),
+      text: sentence,
+      before: before && (await projector.worldAt(before)),
+    }
+    const player = { ...unstarted, state: () => state }
     const pageIn = ({ media }: Layout) => (
       <>
         <Header hasCluster={false} canPresent={media === 'all'} />
-        <LessonSlidePage name={file.name} player={player} />
+        <LessonSlidePage name={file.name} player={player} onWhatIf={() => {}} />
       </>
     )
-    steps.unshift({
+    steps.push({
       drawings: await drawIn(lessonLayouts, stores, pageIn, add),
       needsApp: lesson.steps[index]?.question !== null || [count, required].includes(index + 1),
       labels: labelsOf(lesson, index + 1),

@@ -1,5 +1,5 @@
 import type { LessonFile } from '../../../course/lesson/outline'
-import type { StepLabel } from '../../../route'
+import { demoStepIn, withDemoStep, type StepLabel } from '../../../route'
 import { startPager, type StepStill, type Stills } from './pager'
 
 export interface LessonStills extends Stills, LessonFile {
@@ -27,20 +27,19 @@ export async function showLesson(
   if (document.querySelector('[data-sentence]') === null)
     document.head.append(Object.assign(document.createElement('meta'), source))
   const first = stills.steps.findIndex(({ labels }) => label === null || labels.includes(label))
-  await showStills(stills, first, hash, (index) => {
-    history.replaceState(history.state, '', stills.steps[index]?.link)
-    // The app may have read the address already.
-    dispatchEvent(new PopStateEvent('popstate'))
-  })
+  await showStills(stills, first, hash, (index) => turnTo(stills.steps[index]?.link))
 }
 
-/** The same for a demo. Its history entry has the frame, where the app finds it (`use-talk.ts`). */
+/** The same for a demo. */
 export async function showDemo(stills: Stills, link: string): Promise<void> {
-  const { frame } = { ...history.state } as { frame?: { link: string; index: number } | null }
-  const first = frame?.link === link && frame.index in stills.steps ? frame.index : 0
-  await showStills(stills, first, link, (index) =>
-    history.replaceState({ ...history.state, frame: { link, index } }, ''),
-  )
+  const first = Math.min(demoStepIn(link) ?? 1, stills.steps.length) - 1
+  await showStills(stills, first, link, (index) => turnTo(withDemoStep(link, index + 1)))
+}
+
+function turnTo(link: string | undefined): void {
+  history.replaceState(history.state, '', link)
+  // The app may have read the address already.
+  dispatchEvent(new PopStateEvent('popstate'))
 }
 
 /** The first script has added the stills' styles. */

@@ -9,7 +9,7 @@ import { count } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
 import { traitsOf } from '../../../runtime/scenario/language/keywords'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
-import { parseLesson, type Lesson } from '../../../course/lesson/lesson'
+import { parseLesson, type Lesson } from '../../../deck/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { navigate } from '../../../playground/store/navigate'
 import { firstPosition, isLinked, lessonPage, type StepLabel } from '../../../route'
@@ -22,9 +22,10 @@ import {
 import { PuzzleButtons } from '../lesson/Puzzle'
 import { StepButtons } from '../lesson/StepButtons'
 import { lessonText } from '../../playground/sharing/lesson-text'
-import { positionOf, type PositionStore } from '../player/position'
+import type { PositionStore } from '../../player/deck-player'
+import { positionOf } from '../lesson/position'
 import { useLessonSlide } from '../lesson/use-lesson-slide'
-import { usePlayer } from '../player/use-player'
+import { useLessonPlayer, type LessonPlayer } from '../lesson/use-lesson-player'
 import { PageBar } from '../../controls/header/PageBar'
 import { Region } from '../../parts/Region'
 import { StoresContext, openStores, useStores } from '../../parts/stores'
@@ -180,13 +181,17 @@ function Preview(props: PreviewProps) {
   const [stores] = useState(() => openStores(openSimulatedCluster(emptyHeader), {}))
   return (
     <StoresContext value={stores}>
-      <PreviewSlide {...props} />
+      <PlayedPreview {...props} />
     </StoresContext>
   )
 }
 
-function PreviewSlide({ lesson, position }: PreviewProps) {
-  const player = usePlayer(lesson, position)
+function PlayedPreview({ lesson, position }: PreviewProps) {
+  const player = useLessonPlayer(lesson, position)
+  return player !== null && <PreviewSlide player={player} />
+}
+
+function PreviewSlide({ player }: { readonly player: LessonPlayer }) {
   const { content, puzzle } = useLessonSlide(player)
   return (
     <Slide {...content} size="page">

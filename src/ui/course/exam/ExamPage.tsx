@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 
 import { answerTo, examQuestions, type ExamSeed } from '../../../course/lesson/exam'
-import type { Answer } from '../../../course/lesson/lesson'
+import type { Answer } from '../../../deck/lesson'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { ending, type ExamRoute } from '../../../route'

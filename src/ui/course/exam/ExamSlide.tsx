@@ -1,5 +1,5 @@
 import type { ExamQuestion } from '../../../course/lesson/exam'
-import type { Answer, Lesson } from '../../../course/lesson/lesson'
+import type { Answer, Lesson } from '../../../deck/lesson'
 import { whatIfTexts } from '../../../course/what-if/what-if'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
@@ -7,7 +7,7 @@ import { select } from '../../../playground/store/selection-store'
 import { problemText } from '../../parts/problem-text'
 import { useAsync } from '../../parts/use-async'
 import { QuestionForm } from '../lesson/QuestionForm'
-import { rehearse, type RehearsedStep } from '../player/rehearsal'
+import { slideScenes, type SlideScene } from '../lesson/slide-scenes'
 import { StepCode, StepText } from '../lesson/StepText'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -88,10 +88,10 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
 }
 
 /** Undefined until the picture is made. A text says why it can't be. */
-function useFirstPicture(lesson: Lesson): RehearsedStep | string | undefined {
+function useFirstPicture(lesson: Lesson): SlideScene | string | undefined {
   const { viewStore } = useStores()
   return useAsync([viewStore, lesson], () => {
     select(viewStore, null)
-    return rehearse(lesson)(0).catch(problemText)
+    return slideScenes(lesson)(0).catch(problemText)
   })
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { examQuestions, type ExamQuestion } from '../../../course/lesson/exam'
-import { answerWords } from '../../../course/lesson/lesson'
+import { answerWords } from '../../../deck/lesson'
 import { navigate } from '../../../playground/store/navigate'
 import { printedBy } from '../../app/testing/browser-outputs'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'

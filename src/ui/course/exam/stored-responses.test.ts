@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 
 import { builtAnswer } from '../../../course/lesson/answers'
 import { answerTo, examQuestions, type ExamQuestion } from '../../../course/lesson/exam'
-import type { Answer } from '../../../course/lesson/lesson'
+import type { Answer } from '../../../deck/lesson'
 import { stubStorage } from '../../../runtime/storage/testing/fake-storage'
 import { openResponses, ownSeed } from './stored-responses'
 

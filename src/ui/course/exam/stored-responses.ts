@@ -6,7 +6,7 @@ import {
   type ExamSeed,
   type Responses,
 } from '../../../course/lesson/exam'
-import { answerWords, type Answer } from '../../../course/lesson/lesson'
+import { answerWords, type Answer } from '../../../deck/lesson'
 import { idsOfWords } from '../../../course/lesson/published-answers'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, type ReactNode } from 'react'
 
 import { queueOf } from '../../../runtime/cluster/paused'
 import type { Debugger } from '../../../playground/debug/debugger'
-import type { Lesson } from '../../../course/lesson/lesson'
+import type { Lesson } from '../../../deck/lesson'
 import {
   boardMessages,
   messageLabel,
@@ -31,10 +31,10 @@ import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
-import { pointShown } from '../player/lesson-run'
-import { restBefore, restMs, type MotionClock } from '../player/pace'
-import type { QueuedMove } from '../player/use-move-queue'
-import { boardProgress, isHarmDone, readRun } from '../player/puzzle-attempt'
+import { pointShown } from './puzzle-run'
+import type { MotionClock } from '../../player/motion-clock'
+import type { QueuedMove } from './use-move-queue'
+import { boardProgress, isHarmDone, readRun } from './puzzle-attempt'
 
 interface BoardProps {
   readonly puzzle: PuzzleState
@@ -69,7 +69,7 @@ function noteOn({ state, shown, player, beforePassing }: PuzzleState): string | 
   if (shown === 'solution') return 'This is your last solution. Changes to it are not kept.'
   if (shown === 'other')
     return 'You are looking at another moment. Your moves are kept, unless you make a new move from here.'
-  if (state !== 'loading' && player.playback.getState().hasRefusedMove === true)
+  if (state !== 'loading' && player.puzzle.store.getState().hasRefusedMove)
     return 'One of your earlier moves is no longer possible, so the puzzle has stopped before it.'
   return state === 'open' && beforePassing != null
     ? `${passedGoal}Undo takes that back. ${howToStop}`
@@ -92,7 +92,7 @@ function MovesOrOutcome({ puzzle, prediction }: BoardProps) {
     return () => cardStore.setState({ isOff: false })
   }, [])
   if (state === 'predicting') return prediction
-  if (state === 'loading' && player.position.getState().moves.length > 0)
+  if (state === 'loading' && player.state().moves.length > 0)
     return <p className={styles.note}>The puzzle is repeating your earlier moves…</p>
   if (state === 'loading' || state === 'elsewhere' || world === null) return null
   if (state === 'open')
@@ -231,7 +231,8 @@ function Moves({ puzzle, world }: MovesProps) {
 /** The goal may be reached while the move waits. It is not made then. */
 function moveOf(request: Request, { player, goal }: PuzzleState, cluster: Debugger): QueuedMove {
   return async (begin, clock) => {
-    await restBefore(request, 0, clock)
+    if (request.type === 'timeout' && request.timer === 'election')
+      await clock.runOut(request.server)
     const played = await readRun(player, cluster)
     if (played !== null && !boardProgress(goal, played).isReached && begin())
       await cluster.request(numberWrite(request, player.lesson, played))
@@ -282,6 +283,9 @@ function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly wo
   return <p>{useForeseen(choice, world) ?? ' '}</p>
 }
 
+/** The rest after each message of *Deliver everything*. */
+const deliveryMs = 160
+
 /** Delivers the oldest message until none is left, or the learner goes elsewhere. Like the sandbox, it stops at broken safety. */
 async function deliverAll(
   cluster: Debugger,
@@ -307,7 +311,7 @@ async function deliverAll(
     last = world.count
     await cluster.request({ type: 'deliver', message: next.id })
     branch ??= cluster.state().live
-    player.playback.setState({ deliveredAll: { from, to: pointShown(cluster).event } })
-    await clock.rest(restMs.delivery)
+    player.puzzle.store.setState({ deliveredAll: { from, to: pointShown(cluster).event } })
+    await clock.rest(deliveryMs)
   }
 }

@@ -1,22 +1,18 @@
 import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
-import type { Lesson } from '../../../course/lesson/lesson'
+import type { Lesson } from '../../../deck/lesson'
 import { kindOf, outline } from '../../../course/lesson/outline'
-import { saveInEntry } from '../../../playground/store/address'
-import { takeOverLesson } from '../../../playground/store/what-if'
 import { sections } from '../../../route'
-import { usualParts } from '../../../runtime/scenario/language/picture-parts'
 import { Source } from './Glossary'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import styles from './Lesson.module.css'
-import type { LessonPlayer } from '../player/lesson-player'
+import type { LessonPlayer } from './use-lesson-player'
 import { unsolvedSteps } from './course-progress'
 import { StepText } from './StepText'
-import { usePlayerState } from '../player/use-player'
+import { usePlayerState } from '../../player/use-player'
 
 interface EndingTextProps {
   readonly player: LessonPlayer
@@ -109,42 +105,45 @@ interface EndingButtonsProps {
   /** Undefined if no lesson follows. */
   readonly label: string | undefined
   readonly onNext: () => void
+  readonly onWhatIf: () => void
 }
 
-export function EndingButtons({ player, label = 'More lessons', onNext }: EndingButtonsProps) {
+export function EndingButtons({
+  player,
+  label = 'More lessons',
+  onNext,
+  onWhatIf,
+}: EndingButtonsProps) {
   return (
     <>
       <BackAndNext onBack={() => player.previous()} onNext={onNext} label={label} />
-      <TryItButton player={player} label="Try it yourself" />
+      {player.deck.goal === null ? (
+        <WhatIfButton player={player} onClick={onWhatIf} />
+      ) : (
+        <button type="button" className="btn" onClick={() => player.goTo(1)}>
+          Try it yourself
+        </button>
+      )}
     </>
   )
 }
 
-/** Begins a “what if”, from where “Back to the lesson” leads to the same step. A puzzle begins again. */
-export function TryItButton({
-  player,
-  label,
-}: {
+interface WhatIfButtonProps {
   readonly player: LessonPlayer
-  readonly label: string
-}) {
-  const stores = useStores()
-  const { run } = useRequest('notice')
-  const { phase, index } = usePlayerState(player)
-  function tryIt(): void {
-    const { goal, steps, title } = player.lesson
-    if (goal !== null) return player.goTo(1)
-    // A part on request explains one step, so an earlier step's is not carried along.
-    const seen = steps.slice(0, index + 1).map(({ parts }) => [...parts])
-    const met = [...seen.flat().filter((part) => usualParts.has(part)), ...(seen.at(-1) ?? [])]
-    const event = stores.clusterStore.getState().world?.count ?? 0
-    // An address that was typed has begun a new history entry, without the title.
-    saveInEntry({ lessonTitle: title, tryIt: { event, parts: [...new Set(met)] } })
-    run(() => takeOverLesson(stores))
-  }
+  readonly onClick: () => void
+}
+
+export function WhatIfButton({ player, onClick }: WhatIfButtonProps) {
+  const { phase } = usePlayerState(player)
   return (
-    <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
-      {label}
+    <button
+      type="button"
+      className="btn"
+      data-what-if
+      disabled={phase !== 'ready'}
+      onClick={onClick}
+    >
+      What if…
     </button>
   )
 }

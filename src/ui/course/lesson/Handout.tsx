@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { instructionOf, solutionOf } from '../../../course/lesson/answers'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Lesson, Question } from '../../../course/lesson/lesson'
+import type { Lesson, Question } from '../../../deck/lesson'
 import { queueOf } from '../../../runtime/cluster/paused'
 import { rem } from '../../parts/text-scale'
 import type { Scene } from '../../picture/scene/scene'
@@ -14,7 +14,7 @@ import { showAside } from '../../picture/slide/aside'
 import styles from './Handout.module.css'
 import { Interlude, StepCode } from './StepText'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { rehearse } from '../player/rehearsal'
+import { slideScenes } from './slide-scenes'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and all reasons at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
@@ -50,8 +50,8 @@ export async function stepsOnPaper(
   count: number,
   isAnswered: boolean,
 ): Promise<ReactNode> {
-  const rehearsed = rehearse(lesson)
-  const stills = await Promise.all(Array.from({ length: count }, (_, i) => rehearsed(i)))
+  const sceneAt = slideScenes(lesson)
+  const stills = await Promise.all(Array.from({ length: count }, (_, i) => sceneAt(i)))
   return (
     <>
       <p>
@@ -115,7 +115,7 @@ interface StepProps {
   readonly index: number
 }
 
-/** The picture of a rehearsed step, with the parts that the step shows. */
+/** The picture of a step, with the parts that the step shows. */
 export function StepPicture({ lesson, index, scene }: StepProps & { readonly scene: Scene }) {
   return (
     <SceneProvider value={scene}>

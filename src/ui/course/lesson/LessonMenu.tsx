@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { stepLabel, type Lesson } from '../../../deck/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
 import { ending, lessonLink, type StepLabel } from '../../../route'
@@ -10,7 +10,7 @@ import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { GlossaryDialog } from './Glossary'
-import { positionIn } from '../player/position'
+import { positionIn } from './position'
 
 const EmbedCode = lazy(async () => (await import('../../playground/sharing/EmbedCode')).EmbedCode)
 

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 
 import {
   chapterAfter,
@@ -8,7 +8,7 @@ import {
   requiredPart,
   shortLesson,
 } from '../../../course/lesson/outline'
-import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { stepLabel, type Lesson } from '../../../deck/lesson'
 import { publishedPuzzle } from '../../../course/lesson/published-goals'
 import { practiceOf } from '../../../course/practice/practice'
 import { parseScenarioLink } from '../../../playground/sharing/scenario-link'
@@ -18,16 +18,17 @@ import { ending, formatRoute, lessonLink, parseRoute, sections, type Page } from
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useIsPresenting } from '../../playground/present/use-full-screen'
 import { SlidePage } from '../../playground/present/SlidePage'
-import { EndingButtons, EndingText, TryItButton, WaysOn, chapterSummary } from './Ending'
+import { EndingButtons, EndingText, WaysOn, WhatIfButton, chapterSummary } from './Ending'
+import { LessonWhatIf } from './LessonWhatIf'
 import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons, ResumeButton } from './Puzzle'
 import { StepButtons } from './StepButtons'
-import type { LessonPlayer } from '../player/lesson-player'
+import { useLessonPlayer, type LessonPlayer } from './use-lesson-player'
 import { earlyText } from './early-text'
-import { usePosition } from '../player/position'
-import { usePuzzleOfMoves } from '../player/puzzle-attempt'
+import { usePosition } from './position'
+import { usePuzzleOfMoves } from './puzzle-attempt'
 import { useLessonSlide } from './use-lesson-slide'
-import { usePlayer, usePlayerState } from '../player/use-player'
+import { usePlayerState } from '../../player/use-player'
 import { useLessonProgress } from './course-progress'
 
 /** Finds a lesson's text by its name. */
@@ -75,18 +76,22 @@ function PlayedLesson({
 }: Required<LessonPageProps> & { readonly lesson: Lesson }) {
   const position = usePosition(name, lesson)
   const published = useMemo(() => publishedPuzzle(name, textOf), [name, textOf])
-  const player = usePlayer(usePuzzleOfMoves(name, position, lesson, published), position)
-  return <LessonSlidePage name={name} player={player} />
+  const player = useLessonPlayer(usePuzzleOfMoves(name, position, lesson, published), position)
+  const [isOffering, setOffering] = useState(false)
+  if (player === null) return <SlidePage title={lesson.title} view="none" text={null} />
+  if (isOffering) return <LessonWhatIf player={player} onLeave={() => setOffering(false)} />
+  return <LessonSlidePage name={name} player={player} onWhatIf={() => setOffering(true)} />
 }
 
 interface LessonSlidePageProps {
   readonly name: string
   readonly player: LessonPlayer
+  readonly onWhatIf: () => void
 }
 
 /** The page of the player's step. The build draws it too, without a browser. */
-export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
-  const { lesson, position } = player
+export function LessonSlidePage({ name, player, onWhatIf }: LessonSlidePageProps) {
+  const { lesson } = player
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useIsPresenting()
@@ -100,7 +105,7 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
   const isAtOptional = !isPresenting && required !== lesson && step === required.steps.length
   function next(): void {
     const isInHall = stores.viewStore.getState().route.isPresenting
-    const { step: now } = position.getState()
+    const { step: now } = player.state()
     // Keys stop at the closing slide. Only its button leaves the lesson.
     if (now === ending) return
     // A key must not give a puzzle's solution away.
@@ -136,19 +141,17 @@ export function LessonSlidePage({ name, player }: LessonSlidePageProps) {
     <SlidePage
       {...content}
       {...closing}
-      // While the servers load, a rehearsed picture shows the step's end.
-      isMoving={phase === 'loading' ? content.still == null : phase !== 'ready'}
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
-      onInspected={() => isLooking && player.showMoves()}
+      onInspected={() => isLooking && player.puzzle.showMoves()}
       keys={{ ...slidePlayer, isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >
       {step === ending ? (
-        <EndingButtons player={player} label={after?.label} onNext={leave} />
+        <EndingButtons player={player} label={after?.label} onNext={leave} onWhatIf={onWhatIf} />
       ) : puzzle !== null ? (
         <PuzzleButtons puzzle={puzzle} after={after} />
       ) : (
-        <LessonButtons {...{ name, player, isAtOptional }} onNext={next} />
+        <LessonButtons {...{ name, player, isAtOptional, onWhatIf }} onNext={next} />
       )}
     </SlidePage>
   )
@@ -160,7 +163,7 @@ interface LessonButtonsProps extends LessonSlidePageProps {
   readonly onNext: () => void
 }
 
-function LessonButtons({ name, player, isAtOptional, onNext }: LessonButtonsProps) {
+function LessonButtons({ name, player, isAtOptional, onNext, onWhatIf }: LessonButtonsProps) {
   const { step } = usePlayerState(player)
   const isPractice = practiceOf(name) !== null
   const skipLabel = isPractice ? 'Show me' : 'Just show me'
@@ -181,7 +184,7 @@ function LessonButtons({ name, player, isAtOptional, onNext }: LessonButtonsProp
       )}
       {step > 1 && <NextChapter name={name} />}
       <ResumeButton player={player} />
-      {name === shortLesson && <TryItButton player={player} label="Try it" />}
+      {name === shortLesson && <WhatIfButton player={player} onClick={onWhatIf} />}
     </StepButtons>
   )
 }

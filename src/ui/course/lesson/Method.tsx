@@ -1,5 +1,5 @@
 import { solutionOf } from '../../../course/lesson/answers'
-import { answerWords, type Lesson } from '../../../course/lesson/lesson'
+import { answerWords, type Lesson } from '../../../deck/lesson'
 import { storageKeys } from '../../../runtime/storage/keys'
 import { openStoredWork } from '../../../runtime/storage/stored-work'
 import styles from './Lesson.module.css'

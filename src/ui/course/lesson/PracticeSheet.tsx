@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 import { entriesOf, lastIndex } from '../../../core/raft/index'
 import { courseLesson } from '../../../course/lesson/course-text'
-import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
+import type { Lesson, LessonStep, Question } from '../../../deck/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
 import { lessonLink } from '../../../route'
 import { logOf } from '../../../core/world/queries'
@@ -10,7 +10,7 @@ import { diskOf } from '../../../core/world/disk-of'
 import type { World } from '../../../core/world/world'
 import { loadHistoryReader } from '../../playground/scene/scene-source'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { rehearse } from '../player/rehearsal'
+import { slideScenes } from './slide-scenes'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { showAside } from '../../picture/slide/aside'
 import { TableHead } from '../../parts/TableHead'
@@ -67,7 +67,7 @@ async function sheetQuestion({ name, lesson }: Asking): Promise<SheetQuestion> {
 }
 
 async function figureOf(lesson: Lesson, { parts }: LessonStep): Promise<ReactNode> {
-  const { cluster, scene } = await rehearse(lesson)(0)
+  const { cluster, scene } = await slideScenes(lesson)(0)
   const { world } = scene
   if (world === null) return null
   if (!parts.has('history')) return serverTable(world, parts)

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../course/lesson/lesson'
+import type { Lesson } from '../../../deck/lesson'
 import type { Player } from '../../controls/time/player'
 import { sliderKeys } from '../../controls/time/use-move-keys'
 import { StepTooltip } from '../../controls/time/StepTooltip'

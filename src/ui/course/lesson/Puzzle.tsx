@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
-import type { Goal } from '../../../course/lesson/lesson'
+import type { Goal } from '../../../deck/lesson'
 import { actionsIn, isBreakIt } from '../../../course/lesson/puzzle'
 import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
 import { select } from '../../../playground/store/selection-store'
@@ -9,10 +9,10 @@ import type { Overwrites } from '../../parts/picture-context'
 import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
 import { MethodNotes } from './Method'
 import styles from './Puzzle.module.css'
-import type { LessonPlayer } from '../player/lesson-player'
-import { pointShown } from '../player/lesson-run'
-import { useMoveQueue, type MoveQueue } from '../player/use-move-queue'
-import { usePlayerState } from '../player/use-player'
+import type { LessonPlayer } from './use-lesson-player'
+import { pointShown } from './puzzle-run'
+import { useMoveQueue, type MoveQueue } from './use-move-queue'
+import { usePlayerState } from '../../player/use-player'
 import {
   boardProgress,
   keepUpTo,
@@ -23,7 +23,7 @@ import {
   type BoardProgress,
   type KeptMoves,
   type ShownRun,
-} from '../player/puzzle-attempt'
+} from './puzzle-attempt'
 
 export interface PuzzleState
   extends
@@ -79,10 +79,10 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
     ...travelIn(stores, { goal, player, queue }, kept),
     showHint: () => setHints(hints + 1),
     showBoard: () => setHasBoard(true),
-    showSolved: solution && (() => player.showMoves(solution)),
+    showSolved: solution && (() => player.puzzle.showMoves(solution)),
     restart() {
       kept.setAttempt([])
-      player.showMoves()
+      player.puzzle.showMoves()
       setIsResumed(false)
     },
   }
@@ -100,7 +100,7 @@ function travelIn(
   { goal, player, queue }: Pick<PuzzleState, 'goal' | 'player' | 'queue'>,
   kept: KeptMoves,
 ): Travel {
-  const endOfMoves = () => player.playback.getState().end ?? pointShown(cluster)
+  const endOfMoves = () => player.puzzle.store.getState().end ?? pointShown(cluster)
   function goTo(event: number, branch: string): Promise<void> {
     // What is selected may not be there at that moment.
     select(viewStore, null)
@@ -111,7 +111,7 @@ function travelIn(
     const run = await readRun(player, cluster, from)
     if (run === null) return
     const { beforeLoss, beforePassing } = boardProgress(goal, run)
-    const { deliveredAll } = player.playback.getState()
+    const { deliveredAll } = player.puzzle.store.getState()
     let event = eventsBeforeActions(run).at(-1)
     if (how === 'undoLoss') event = beforePassing ?? beforeLoss ?? event
     if (how === 'undo' && deliveredAll?.to === from.event) event = deliveredAll.from
@@ -123,7 +123,7 @@ function travelIn(
     const [from, end] = [pointShown(cluster), endOfMoves()]
     const run = await readRun(player, cluster, end)
     if (run === null || from.event === end.event || !leadsTo(cluster, from, end))
-      return player.showMoves()
+      return player.puzzle.showMoves()
     const next = eventsBeforeActions(run).find((event) => event > from.event)
     await goTo(next ?? end.event, end.branch)
   }
@@ -217,7 +217,12 @@ export function PuzzleButtons({ puzzle, after }: PuzzleButtonsProps) {
         Start again
       </button>
       {isLooking ? (
-        <button key="back" type="button" className="btn ink" onClick={() => player.showMoves()}>
+        <button
+          key="back"
+          type="button"
+          className="btn ink"
+          onClick={() => player.puzzle.showMoves()}
+        >
           Resume puzzle
         </button>
       ) : (

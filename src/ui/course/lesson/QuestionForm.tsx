@@ -7,13 +7,13 @@ import {
   mistakesIn,
   solutionOf,
 } from '../../../course/lesson/answers'
-import { answerWords, type Answer, type Question } from '../../../course/lesson/lesson'
+import { answerWords, type Answer, type Question } from '../../../deck/lesson'
 import { speak } from '../../../playground/store/spoken-store'
 import { Icon } from '../../parts/Icon'
 import type { Scene } from '../../picture/scene/scene'
 import styles from './Question.module.css'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { useMarks, usePictureAnswers } from '../player/targets'
+import { useMarks, usePictureAnswers } from './targets'
 
 interface QuestionFormProps {
   readonly question: Question

@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 
 import { byReason } from '../../../course/lesson/answers'
-import { answerWords, type Answer } from '../../../course/lesson/lesson'
+import { answerWords, type Answer } from '../../../deck/lesson'
 import { LogCells } from '../../picture/logs/LogCells'
 import { Icon } from '../../parts/Icon'
 import styles from './Question.module.css'

@@ -5,11 +5,11 @@ import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import styles from './Lesson.module.css'
 import { BackAndNext } from '../../controls/time/BackAndNext'
-import { isMoving, isPausable, type LessonPlayer, type Playable } from '../player/lesson-player'
-import { usePlayerState } from '../player/use-player'
+import { isMoving, type DeckPlayer } from '../../player/deck-player'
+import { usePlayerState } from '../../player/use-player'
 
 interface StepButtonsProps {
-  readonly player: LessonPlayer<Playable>
+  readonly player: DeckPlayer
   readonly onNext: () => void
   /** The label of Next while a question is open. */
   readonly skipLabel?: string
@@ -30,13 +30,15 @@ interface StepButtonsProps {
 export function StepButtons(props: StepButtonsProps) {
   const { player, onNext, skipLabel = 'Just show me', playsAnswer = false, lastLabel } = props
   const hasOwnPause = props.play !== undefined
-  const { index, phase, problem, isAsking, hasMotion, isPaused, isAhead } = usePlayerState(player)
-  const canPause = !hasOwnPause && hasMotion && isPausable({ phase, isAhead })
+  const { index, phase, problem, isAsking, hasMotion, isPaused } = usePlayerState(player)
+  const canPause = !hasOwnPause && hasMotion && isMoving({ phase })
   const motion = !canPause ? 'replay' : isPaused ? 'play' : 'pause'
-  const { steps, goal } = player.lesson
-  const isLast = props.isLast === true || index === steps.length - 1
+  const { slides, goal } = player.deck
+  const isLast = props.isLast === true || index === slides.length - 1
   const number =
-    goal === null ? `${index + 1} of ${steps.length}` : `Solution, ${index} of ${steps.length - 1}`
+    goal === null
+      ? `${index + 1} of ${slides.length}`
+      : `Solution, ${index} of ${slides.length - 1}`
   const isGuarded = useHasJustEnded(isAsking && isMoving({ phase })) && isAsking
   function label(): string | undefined {
     if (problem !== null) return 'Try again'

@@ -1,9 +1,8 @@
 import { useEffect, useRef, type ReactNode, type RefObject } from 'react'
 
-import type { Lesson, LessonStep } from '../../../course/lesson/lesson'
+import { isRewind, type Lesson, type LessonStep } from '../../../deck/lesson'
 import { speak } from '../../../playground/store/spoken-store'
 import { keyOf } from '../../parts/pressed-key'
-import { isRewind } from '../player/lesson-run'
 import styles from './Lesson.module.css'
 
 interface StepTextProps {

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent } from 'react'
 
-import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { stepLabel, type Lesson } from '../../../deck/lesson'
 import { outline, progressName, requiredPart } from '../../../course/lesson/outline'
-import { isLinked, type LessonPosition } from '../../../route'
+import { isLinked, type Position } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
@@ -14,7 +14,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 export function useLessonProgress(
   name: string,
   lesson: Lesson,
-  now: Pick<LessonPosition, 'step' | 'solved'> & { readonly isPuzzleSolved: boolean },
+  now: Pick<Position, 'step' | 'solved'> & { readonly isPuzzleSolved: boolean },
 ): readonly number[] {
   const stored = useFrameStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
   const markOf = (step: number) => `${name}/${stepLabel(lesson, step)}`

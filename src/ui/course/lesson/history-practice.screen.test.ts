@@ -3,14 +3,14 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 
 import { readLesson } from '../../../course/lesson/course'
-import { answerWords } from '../../../course/lesson/lesson'
+import { answerWords } from '../../../deck/lesson'
 import { practiceText } from '../../../course/practice/practice-text'
 import type { ExplainedHistory } from '../../../linearizability/explain-history'
 import { initialClient } from '../../../linearizability/history'
 import { valueAfter } from '../../../linearizability/contradiction'
 import { historyAt } from '../../playground/scene/read-history'
 import { WholeHistory } from '../../picture/history/WholeHistory'
-import { rehearse } from '../player/rehearsal'
+import { slideScenes } from './slide-scenes'
 
 const seeds = Array.from({ length: Number(process.env['PRACTICE_SEEDS'] ?? 20) }, (_, i) => i + 1)
 
@@ -20,7 +20,7 @@ const drawn = (history: ExplainedHistory, isAsking: boolean) =>
 it.each(seeds)('the picture of history %i hides its answer, and then shows it', async (seed) => {
   const lesson = readLesson({ name: 'history', text: practiceText({ kind: 'history', seed }) })
   const right = lesson.steps[0]?.question?.answers.find(({ isRight }) => isRight) ?? expect.fail()
-  const { cluster, scene } = await rehearse(lesson)(0)
+  const { cluster, scene } = await slideScenes(lesson)(0)
   const world = scene.world ?? expect.fail()
   const history = (await historyAt(cluster, world)) ?? expect.fail()
   const { operations, orders, contradiction } = history

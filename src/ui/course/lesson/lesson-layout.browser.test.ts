@@ -15,7 +15,7 @@ import {
 import { overprintsIn } from '../../picture/testing/overprints'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { courseLesson } from '../../../course/lesson/course-text'
-import { stepLabel } from '../../../course/lesson/lesson'
+import { stepLabel } from '../../../deck/lesson'
 import { lessonWords, type LessonWords } from '../../../course/testing/lesson-words'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 
@@ -240,7 +240,7 @@ describe.each([laptop, phone])('Raft in 15 minutes, at %i×%i', (...size) => {
       expect(first('main').innerText).not.toMatch(
         /AppendEntries|RequestVote|[a-z](Index|Term|Id)\b|no-op|session|[Cc]hapter/u,
       )
-      await inView(0.99, sentence, next, button('Try it'))
+      await inView(0.99, sentence, next, button('What if…'))
       await pressEnterOn(first(next))
     }
     await says('The end.')

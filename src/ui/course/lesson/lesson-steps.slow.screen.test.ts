@@ -133,7 +133,7 @@ describe('a lesson', () => {
       expect.stringMatching(/^§5\.2 → https:.*#page=5$/u),
       expect.stringMatching(/^Figure 8 → https:.*#page=8$/u),
     ])
-    expect(stepRow()).toBe('Back | More lessons | Try it yourself')
+    expect(stepRow()).toBe('Back | More lessons | What if…')
     await app.press('Go to an open question')
     await arrivesAt(`${link}&step=down`)
     await app.press('Back')
@@ -307,7 +307,7 @@ right "Lead" "It needs votes."`)
     const app = await openLesson(link, Infinity)
     await says(/^The end/u)
     const sandbox = app.places.sandbox.cluster.state().branches
-    await app.press('Try it yourself')
+    await app.press('What if…')
     await arrivesAt(/^#\/scenario\?length=.*&try=/u)
     expect(titleOfRun(location.hash, null)).toBe('Two questions')
     expect(app.cluster.isPlaying()).toBe(false)

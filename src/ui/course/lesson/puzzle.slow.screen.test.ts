@@ -16,7 +16,7 @@ import {
 } from '../../app/testing/open-app'
 import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-page'
 import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
-import { MotionClock } from '../player/pace'
+import { MotionClock } from '../../player/motion-clock'
 
 const goal = () => textOf(find('[aria-label=Goal]'))
 const hasMade = (moves: number) =>

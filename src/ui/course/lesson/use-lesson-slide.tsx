@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 
-import type { Question as LessonQuestion } from '../../../course/lesson/lesson'
+import type { Question as LessonQuestion } from '../../../deck/lesson'
 import type { Move } from '../../../playground/debug/debugger'
 import { Sentence } from './Sentence'
 import { useMove } from '../../actions/playback/use-move'
@@ -20,8 +20,9 @@ import { ProgressBar } from './ProgressBar'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { QuestionForm } from './QuestionForm'
 import { Interlude, StepCode, StepText } from './StepText'
-import { isMoving, type LessonPlayer } from '../player/lesson-player'
-import { playerOf, usePlayerState } from '../player/use-player'
+import { isMoving } from '../../player/deck-player'
+import { keysOf, usePlayerState } from '../../player/use-player'
+import { useLook, type LessonPlayer } from './use-lesson-player'
 
 // Most lessons have no puzzle.
 const Board = lazy(async () => (await import('./Board')).Board)
@@ -40,12 +41,12 @@ interface LessonSlide {
 export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
   const stores = useStores()
   const { lesson } = player
-  const { index, text, phase, banner, still, before, after, problem, isAsking } =
-    usePlayerState(player)
+  const { index, text, phase, banner, before, after, problem, isAsking } = usePlayerState(player)
+  useLook(player)
   const puzzle = usePuzzle(player)
   const slidePlayer = useSlidePlayer(player, puzzle, onEnter)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
-  const hasLogs = useFrameStore(stores.clusterStore, (shown) => hasEntries((still ?? shown).world))
+  const hasLogs = useFrameStore(stores.clusterStore, ({ world }) => hasEntries(world))
   const earlier = puzzle === null ? before : puzzle.worldBefore
   const overwrites = puzzle?.overwrites
   // A puzzle's prediction may be skipped. It hides nothing after the first move.
@@ -86,13 +87,12 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       text === '' ? 'none' : view !== 'both' || spec.hasWrites === true || hasLogs ? view : 'ring',
     spec,
     isMoving: phase !== 'ready',
-    still,
     banner,
     timeline:
       slidePlayer.steps.length > 1 ? <ProgressBar lesson={lesson} player={slidePlayer} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
-  useShownSlide({ spec, view: content.view, still, sentence: text })
+  useShownSlide({ spec, view: content.view, sentence: text })
   return { content, puzzle, slidePlayer }
 }
 
@@ -103,7 +103,7 @@ function useSlidePlayer(
   onNext?: () => void,
 ): Player {
   const moveThroughRun = useMove()
-  const slidePlayer = playerOf(player, onNext ?? (() => player.nextOrReveal()))
+  const slidePlayer = keysOf(player, onNext ?? (() => player.nextOrReveal()))
   if (player.lesson.goal === null || slidePlayer.current > 0) return slidePlayer
   function move(to: Move): void {
     if (puzzle === null) return
@@ -122,7 +122,7 @@ interface QuestionProps {
 
 /** The question of a lesson's step, once the picture stands still. It is open until its right answer is known. */
 function Question({ player, question }: QuestionProps) {
-  const { chosen, isAsking, phase, still, solved, index } = usePlayerState(player)
+  const { chosen, isAsking, phase, solved, index } = usePlayerState(player)
   // A lecture hall has given its answers aloud.
   const isPresenting = useIsPresenting()
   return (
@@ -131,7 +131,7 @@ function Question({ player, question }: QuestionProps) {
       chosen={chosen}
       isRevealed={!isAsking && !isPresenting && !solved.includes(index + 1)}
       state={isMoving({ phase }) ? 'waiting' : isAsking ? 'open' : 'closed'}
-      still={still}
+      still={null}
       onAnswer={(answer) => player.answer(answer)}
     />
   )

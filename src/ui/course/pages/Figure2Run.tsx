@@ -1,27 +1,28 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 
 import type { World } from '../../../core/world/world'
 import { scenesOf, type Recording } from '../../../course/figure-2/recording'
 import recorded from '../../../course/figure-2/recordings.json?raw'
 import { figure2Lines, verdictOf, type Figure2Line } from '../../../course/lesson/figure-2'
-import { emptyClusterState } from '../../../playground/store/cluster-store'
+import type { Cue, DeckPoint, Slide } from '../../../deck/deck'
 import { navigate } from '../../../playground/store/navigate'
 import { select, type ViewStore } from '../../../playground/store/selection-store'
 import { firstPosition, formatRoute } from '../../../route'
 import { StepSlider } from '../../controls/time/StepSlider'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
-import { StoresContext, useStores, type Stores } from '../../parts/stores'
+import { useStores } from '../../parts/stores'
+import { sceneOf, type Scene } from '../../picture/scene/scene'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
+import { createDeckPlayer, isMoving, type PositionStore } from '../../player/deck-player'
+import { byPace } from '../../player/keyframes'
+import type { Projector } from '../../player/show-slide'
+import { keysOf, usePlayerState, useStarted } from '../../player/use-player'
 import { SlidePage } from '../../playground/present/SlidePage'
-import { heldScene } from '../../playground/scene/scene-source'
 import { Sentence } from '../lesson/Sentence'
 import { StepButtons } from '../lesson/StepButtons'
 import { StepText } from '../lesson/StepText'
-import { LessonPlayer, isMoving } from '../player/lesson-player'
-import type { LessonRun } from '../player/lesson-run'
-import type { PositionStore } from '../player/position'
-import { playerOf, usePlayerState } from '../player/use-player'
 import styles from './Figure2Run.module.css'
 
 const recordings: Readonly<Record<string, Recording>> = JSON.parse(recorded)
@@ -46,19 +47,17 @@ interface StoryProps {
 }
 
 function Story({ line: { id, claim }, recording }: StoryProps) {
-  const page = useStores()
-  const [{ stores, player, run }] = useState(() => openStory(page, id, recording))
-  useLayoutEffect(() => player.attach(stores.cluster, run), [stores, player, run])
-  const { index, text, phase, still } = usePlayerState(player)
-  useEffect(() => select(page.viewStore, null), [page, index])
-  const spec = useMemo(
-    () => specOf(recording, index, run.picture(index)?.before ?? null),
-    [recording, run, index],
-  )
-  const leave = () => navigate(page.viewStore, { page: 'figure2', line: id })
+  const { viewStore } = useStores()
+  const [{ player, position, shown }] = useState(() => openStory(viewStore, id, recording))
+  useStarted(player, position)
+  const { index, text, phase, before } = usePlayerState(player)
+  const scene = useStore(shown)
+  useEffect(() => select(viewStore, null), [viewStore, index])
+  const spec = useMemo(() => specOf(recording, index, before), [recording, index, before])
+  const leave = () => navigate(viewStore, { page: 'figure2', line: id })
   // Keys stop at the last step. Only the Finish button leaves the run.
   const next = () => player.next()
-  const slidePlayer = playerOf(player, next)
+  const slidePlayer = keysOf(player, next)
   const hasLogs = recording.steps.some(({ frames }) =>
     frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )
@@ -80,24 +79,22 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
     </>
   )
   return (
-    <StoresContext value={stores}>
-      <SlidePage
-        title="What breaks?"
-        tools={() => (
-          <button type="button" onClick={leave}>
-            Back to Figure 2
-          </button>
-        )}
-        text={words}
-        view={text === '' ? 'none' : hasLogs ? 'both' : 'ring'}
-        spec={spec}
-        still={still}
-        timeline={<StepSlider player={slidePlayer} />}
-        keys={{ ...slidePlayer, isWatched: true }}
-      >
-        <StepButtons player={player} onNext={() => next() || leave()} lastLabel="Finish" />
-      </SlidePage>
-    </StoresContext>
+    <SlidePage
+      title="What breaks?"
+      tools={() => (
+        <button type="button" onClick={leave}>
+          Back to Figure 2
+        </button>
+      )}
+      text={words}
+      view={text === '' ? 'none' : hasLogs ? 'both' : 'ring'}
+      spec={spec}
+      still={scene}
+      timeline={<StepSlider player={slidePlayer} />}
+      keys={{ ...slidePlayer, isWatched: true }}
+    >
+      <StepButtons player={player} onNext={() => next() || leave()} lastLabel="Finish" />
+    </SlidePage>
   )
 }
 
@@ -125,42 +122,47 @@ function specOf(
 /** The frames of a long step share this many seconds. */
 const pace = 4
 
-/** A lesson's player for a recording. Its run puts the frames into stores of their own, and asks no cluster. */
-function openStory(page: Stores, line: string, recording: Recording) {
-  const scenes = scenesOf(recording)
-  const steps = recording.steps.map(({ text }, step) => {
-    const [from, end] = [scenes[step - 1]?.at(-1), scenes[step]?.at(-1)]
-    const shown = { text, world: end?.world ?? null, before: from?.world ?? null }
-    return { ...shown, branch: line, event: step, keyframes: [], question: null }
+/** The story is a run of another Raft, so its deck has no recording that the core could replay. Its points count its scenes. */
+function openStory(view: ViewStore, line: string, recording: Recording) {
+  const byStep = scenesOf(recording)
+  const scenes = new Map(
+    byStep.flat().map((each) => [each.world.count, { ...sceneOf(each.world, []), ...each }]),
+  )
+  const slides = recording.steps.map(({ text }, step): Slide => {
+    const own = (byStep[step] ?? []).map(({ world }) => ({ run: 0, event: world.count }))
+    const cues = own.map(({ run, event }): Cue => ({ type: 'step', run, event: event - 1 }))
+    const moved = step === 0 ? [] : cues
+    return {
+      point: own.at(-1) ?? null,
+      sentence: text,
+      question: null,
+      before: moved[0] ?? null,
+      banner: null,
+      cues: moved,
+    }
   })
-  const storesAt = (step: number): Stores => ({
-    ...page,
-    cluster: { ...page.cluster, worldNow: () => 0 },
-    clusterStore: createStore(() => ({ ...emptyClusterState, ...scenes[step]?.at(-1) })),
-  })
-  const stores = storesAt(0)
-  const run: LessonRun = {
-    async show(step, pacer) {
-      stores.clusterStore.setState({ ...scenes[step - 1]?.at(-1) })
-      await pacer?.begin()
-      for (const scene of scenes[step] ?? []) {
-        if (pacer !== undefined) await pacer.before({ type: 'step' })
-        stores.clusterStore.setState(scene)
-      }
-      return steps[step]?.text ?? ''
-    },
-    picture: (step) => steps[step] ?? null,
-    close() {},
+  const shown = createStore<Scene | null>(() => null)
+  function sceneAt({ event }: DeckPoint): Scene & { readonly world: World } {
+    const scene = scenes.get(event)
+    if (scene === undefined) throw new Error(`The story has no event ${event}.`)
+    return scene
   }
-  const position = positionIn(page.viewStore, line, steps.length)
-  const player = new LessonPlayer({ steps, pace, goal: null }, position, async (step) => ({
-    text: steps[step]?.text ?? '',
-    scene: heldScene(storesAt(step)),
-    cluster: page.cluster,
-    events: step === 0 ? 0 : (scenes[step]?.length ?? 0),
-    banner: null,
-  }))
-  return { stores, player, run }
+  const projector: Projector = {
+    show: async (point) => shown.setState(sceneAt(point), true),
+    worldAt: async (point) => sceneAt(point).world,
+    keyframesOf: async ({ cues }) =>
+      byPace(
+        cues.filter((cue) => cue.type !== 'recorded'),
+        pace,
+      ),
+  }
+  const deck = { recordings: [], slides, goal: null, pace, problem: null }
+  const position = positionIn(view, line, slides.length)
+  return {
+    player: createDeckPlayer({ deck, projector, position: position.getState() }),
+    position,
+    shown,
+  }
 }
 
 /** The step in the page's address. It stands still once another page is open. */
@@ -174,7 +176,7 @@ function positionIn(view: ViewStore, line: string, count: number): PositionStore
       if (step !== last.step) last = { ...last, step }
       return last
     },
-    setState: ({ step = last.step }) => navigate(view, { page: 'figure2Run', line, step }),
+    setState: ({ step }) => navigate(view, { page: 'figure2Run', line, step }),
     subscribe: view.subscribe,
   }
 }

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 
 import { readLesson } from '../../../course/lesson/course'
-import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
+import { lessonMoments } from '../../../runtime/scenario/testing/lesson-moments'
 import { all } from '../../app/testing/read-page'
 import { cardMoment } from './card-moment'
 import { MomentPicture } from './MomentPicture'

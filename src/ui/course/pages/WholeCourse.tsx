@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react'
 
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
-import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { stepLabel, type Lesson } from '../../../deck/lesson'
 import { lessonLink } from '../../../route'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { ReadingPage } from './ReadingPage'
@@ -9,7 +9,7 @@ import { Source } from '../lesson/Glossary'
 import { useAsync } from '../../parts/use-async'
 import { StepPicture, StepWords } from '../lesson/Handout'
 import styles from './WholeCourse.module.css'
-import { rehearse, type Rehearsal } from '../player/rehearsal'
+import { slideScenes, type SlideScenes } from '../lesson/slide-scenes'
 import { GlossaryText, useCoursePrint } from './use-course-print'
 
 /** The handouts of all lessons as one page. All words are there for the browser's search; pictures only near the view. */
@@ -145,7 +145,7 @@ function ChapterText({
 
 function LessonText({ file }: { readonly file: LessonFile }) {
   const lesson = readLesson(file)
-  const stepAt = useMemo(() => rehearse(lesson), [lesson])
+  const stepAt = useMemo(() => slideScenes(lesson), [lesson])
   const sentences = useSentences(lesson, stepAt)
   const steps = lesson.steps.map(({ say }, i) => (
     <div key={i} className={styles.step}>
@@ -189,7 +189,7 @@ function LessonText({ file }: { readonly file: LessonFile }) {
 const sentenceQueue = createTaskQueue()
 
 /** Null until values such as `{S1.term}` are known. Lessons run for them one by one, so the page stays responsive. */
-function useSentences(lesson: Lesson, stepAt: Rehearsal): readonly string[] | null {
+function useSentences(lesson: Lesson, stepAt: SlideScenes): readonly string[] | null {
   const hasValues = lesson.steps.some(({ say }) => say.values.length > 0)
   const filled = useAsync(hasValues ? [lesson, stepAt] : null, (signal) =>
     sentenceQueue.run(async () => {
@@ -207,7 +207,7 @@ function useSentences(lesson: Lesson, stepAt: Rehearsal): readonly string[] | nu
 interface LazyPictureProps {
   readonly lesson: Lesson
   readonly index: number
-  readonly stepAt: Rehearsal
+  readonly stepAt: SlideScenes
 }
 
 /** A box of fixed size, which holds its picture only while it is near the view. */

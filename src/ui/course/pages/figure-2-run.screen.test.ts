@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
 import { clickStep, says } from '../../app/testing/slides'
-import { MotionClock } from '../player/pace'
+import { MotionClock } from '../../player/motion-clock'
 
 const showsLeaders = (count: number) =>
   waitFor(() => expect(all('[data-server][data-role=leader]')).toHaveLength(count))

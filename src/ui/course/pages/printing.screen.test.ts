@@ -8,7 +8,7 @@ import { SceneProvider } from '../../picture/scene/SceneProvider'
 import { drawAside } from '../../picture/slide/aside'
 import { ElectionTiming } from '../../picture/timing/ElectionTiming'
 import { loadHistoryReader } from '../../playground/scene/scene-source'
-import { rehearse } from '../player/rehearsal'
+import { slideScenes } from '../lesson/slide-scenes'
 
 it.each([
   {
@@ -28,7 +28,9 @@ it.each([
   async ({ name, part, chart, drawn }) => {
     const lesson = readLesson({ name, text: fileText(name) ?? '' })
     await loadHistoryReader()
-    const { scene } = await rehearse(lesson)(lesson.steps.findIndex(({ parts }) => parts.has(part)))
+    const { scene } = await slideScenes(lesson)(
+      lesson.steps.findIndex(({ parts }) => parts.has(part)),
+    )
     const picture = createElement(SceneProvider, { value: scene }, chart)
     const { element, remove } = drawAside(
       '',

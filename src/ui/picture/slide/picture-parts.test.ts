@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest'
 import { entries } from '../../../core/lib/persistent-map'
 import { lastIndex, serverId } from '../../../core/raft/index'
 import { examQuestions } from '../../../course/lesson/exam'
-import { parseLesson } from '../../../course/lesson/lesson'
+import { parseLesson } from '../../../deck/lesson'
 import { logOf } from '../../../core/world/queries'
-import { rehearse } from '../../course/player/rehearsal'
+import { slideScenes } from '../../course/lesson/slide-scenes'
 import { tagOf } from '../links/tag'
 import { copiesOf } from '../logs/copies'
 import { cellOf, logsView, rowView } from '../logs/log-view'
@@ -29,7 +29,7 @@ async function pictureOf(before: string, after = '', sentence = 'Look.') {
   const text = `show ring logs; ${before}; say "${sentence}"; ${after}`
   const lesson = parseLesson(text.replaceAll('; ', '\n'))
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
-  const state = (await rehearse(lesson)(0)).scene
+  const state = (await slideScenes(lesson)(0)).scene
   const world = state.world ?? expect.fail('no world')
   const spec = specOf(lesson, 0)
   const slot = (id: string) => world.servers[serverId(id)] ?? expect.fail(`no ${id}`)

@@ -1,4 +1,4 @@
-import { serversOf, type Lesson } from '../../../course/lesson/lesson'
+import { serversOf, type Lesson } from '../../../deck/lesson'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 
 /** The picture of a lesson's step, counted from 0. By default, its question is open. */

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, it, onTestFinished } from 'vitest'
 
-import { recordScenario } from '../../../playground/debug/rules/record-scenario'
+import { played } from '../../../deck/testing/played'
 import { one } from '../../app/testing/read-page'
 import { sceneOf, type Scene } from '../scene/scene'
 import { SceneProvider } from '../scene/SceneProvider'
@@ -11,7 +11,7 @@ import { SlidePicture } from './SlidePicture'
 const scenario = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=1 @S1'
 
 async function sceneAfter(text: string): Promise<Scene> {
-  const { steps } = await recordScenario(text)
+  const { steps } = await played(text)
   return sceneOf(steps.at(-1)?.applied.world ?? expect.fail('no steps'), steps)
 }
 

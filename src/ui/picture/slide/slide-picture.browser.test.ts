@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { expect, it, onTestFinished } from 'vitest'
 
-import { parseLesson } from '../../../course/lesson/lesson'
-import { rehearse } from '../../course/player/rehearsal'
+import { parseLesson } from '../../../deck/lesson'
+import { slideScenes } from '../../course/lesson/slide-scenes'
 import { SceneProvider } from '../scene/SceneProvider'
 import '../../parts/tokens.css'
 import { SlidePicture } from './SlidePicture'
@@ -16,12 +16,12 @@ const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
 async function draw(lines: string) {
   const lesson = parseLesson(`${start}; ${lines}`.replaceAll('; ', '\n'))
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
-  const rehearsed = rehearse(lesson)
-  await rehearsed(lesson.steps.length - 1)
+  const sceneAt = slideScenes(lesson)
+  await sceneAt(lesson.steps.length - 1)
   const picture = createElement(SlidePicture, { spec: specOf(lesson, 0) })
   const { element, remove } = await showAside(
     styles.file,
-    createElement(SceneProvider, { value: (await rehearsed(0)).scene }, picture),
+    createElement(SceneProvider, { value: (await sceneAt(0)).scene }, picture),
   )
   onTestFinished(remove)
   // Text that is not displayed is left out of `innerText`.

@@ -2,8 +2,8 @@ import { createElement } from 'react'
 import { expect, it, onTestFinished } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
-import { findStep, parseLesson } from '../../../course/lesson/lesson'
-import { rehearse } from '../../course/player/rehearsal'
+import { findStep, parseLesson } from '../../../deck/lesson'
+import { slideScenes } from '../../course/lesson/slide-scenes'
 import { sees, textOf } from '../../app/testing/open-app'
 import { find, textsOf } from '../../app/testing/read-page'
 import { SceneProvider } from '../scene/SceneProvider'
@@ -23,12 +23,12 @@ async function drawStep(text: string, label: string | number): Promise<HTMLEleme
   const lesson = parseLesson(text)
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
   const step = (findStep(lesson, label) ?? expect.fail(`no step ${label}`)) - 1
-  const rehearsed = rehearse(lesson)
-  await rehearsed(lesson.steps.length - 1)
+  const sceneAt = slideScenes(lesson)
+  await sceneAt(lesson.steps.length - 1)
   const picture = createElement(SlidePicture, { spec: specOf(lesson, step) })
   const { element, remove } = await showAside(
     styles.file,
-    createElement(SceneProvider, { value: (await rehearsed(step)).scene }, picture),
+    createElement(SceneProvider, { value: (await sceneAt(step)).scene }, picture),
   )
   onTestFinished(remove)
   return element

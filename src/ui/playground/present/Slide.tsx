@@ -57,8 +57,8 @@ export function Slide(props: SlideProps) {
       <div className={styles.slide} data-task={task != null}>
         <PictureContext value={spec}>{bar}</PictureContext>
         <div className={styles.picture} data-covered={banner != null}>
-          {/* A new key keeps the messages of one still from flying to their places in the next. */}
-          <RunScene key={keyOf(still, spec)} still={still}>
+          {/* A new key keeps the messages of one run from flying to their places in another. */}
+          <RunScene key={still?.branch} still={still}>
             <SlidePicture
               {...{ spec, view, isMoving, isRingAlone }}
               story={still == null ? story : undefined}
@@ -88,11 +88,4 @@ export function Slide(props: SlideProps) {
       </div>
     </div>
   )
-}
-
-function keyOf(still: Scene | null | undefined, spec: PictureSpec): string {
-  // The sliders have no animation, and must keep their values when the servers take over from a still.
-  if (spec.parts.has('timing')) return 'timing'
-  const world = still?.world
-  return world == null ? 'live' : `${world.header.run} ${world.count}`
 }

@@ -57,7 +57,7 @@ describe('the sandbox runs on', () => {
     location.hash = address
     await expect.element(server('S3')).toBeVisible()
     if (place === 'a “what if”') await crashS3()
-    if (place === 'a lesson') await expect.element(button('Try it')).toBeEnabled()
+    if (place === 'a lesson') await expect.element(button('What if…')).toBeEnabled()
     else await userEvent.keyboard('p')
     await sandboxLink.click()
 

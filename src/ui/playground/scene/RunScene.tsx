@@ -1,4 +1,5 @@
-import { useMemo, type ReactNode } from 'react'
+import { useLayoutEffect, useMemo, useState, type ReactNode } from 'react'
+import { createStore } from 'zustand/vanilla'
 
 import { select, toggleMenu } from '../../../playground/store/selection-store'
 import { lazy, Region } from '../../parts/Region'
@@ -20,7 +21,10 @@ interface RunSceneProps {
 export function RunScene({ still = null, children }: RunSceneProps) {
   const stores = useStores()
   const { viewStore } = stores
-  const source = useMemo(() => sceneSourceOf(stores, still), [stores, still])
+  // The picture keeps its source, so that it moves from one still to the next.
+  const [stills] = useState(() => createStore(() => still))
+  useLayoutEffect(() => stills.setState(still, true), [stills, still])
+  const source = useMemo(() => sceneSourceOf(stores, stills), [stores, stills])
   const gestures = useMemo(
     (): Gestures => ({
       select: (selection) => select(viewStore, selection),

@@ -1,14 +1,10 @@
 import { expect, it } from 'vitest'
 
 import { defaultRaftOptions } from '../../../core/raft/index'
-import { parseLesson } from '../../../course/lesson/lesson'
-import { openDebugger } from '../../../playground/debug/open-debugger'
 import { lessonOf } from '../../../playground/sharing/lesson/run-lesson'
 import { mixedActs, randomActs, runOf } from '../../../playground/testing/acted-run'
 import { linkedRun, type ToldRun } from '../../../playground/testing/linked-run'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { emptyHeader } from '../../../runtime/scenario/run/first-world'
-import { startLessonRun } from '../../course/player/lesson-run'
+import { projected } from '../../player/testing/projected'
 import { usualSpec } from '../../parts/picture-context'
 import { commandViewOf, type CommandView } from '../../picture/commands/command-view'
 import { pageCommandReader } from './page-commands'
@@ -20,14 +16,11 @@ interface Slide {
 
 /** Makes a lesson of a run, and plays it. */
 async function slidesOf(run: ToldRun): Promise<readonly Slide[]> {
-  const lesson = parseLesson((await lessonOf(run)).text)
-  if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
-  const cluster = openDebugger(openSimulatedCluster(emptyHeader))
-  const played = startLessonRun(lesson, cluster)
+  const { deck, cluster, show } = await projected((await lessonOf(run)).text)
   const commandsIn = pageCommandReader(cluster)
   const slides: Slide[] = []
-  for (const step of lesson.steps.keys()) {
-    const sentence = await played.show(step)
+  for (const step of deck.slides.keys()) {
+    const sentence = await show(step)
     const { world } = cluster.state().moment ?? expect.fail('the recording is shown')
     const views = (await commandsIn(world)).map((one) => commandViewOf(one, world, usualSpec))
     slides.push({ sentence, views })

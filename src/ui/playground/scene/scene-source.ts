@@ -11,17 +11,20 @@ import { unknownHistory, type RunReader } from '../../picture/scene/run-reader'
 import { untouched, type Scene } from '../../picture/scene/scene'
 import type { SceneSource } from '../../picture/scene/SceneProvider'
 
-/** The scenes of a run's stores. With `still`, only what the user has chosen comes from the stores. */
-export function sceneSourceOf(stores: Stores, still: Scene | null = null): SceneSource {
+/** The scenes of a run's stores. While there is a still, only what the user has chosen comes from the stores. */
+export function sceneSourceOf(stores: Stores, stills: ReadableStore<Scene | null>): SceneSource {
   const { cluster, clusterStore, debugStore, viewStore } = stores
   const ofRun = { now: () => cluster.worldNow(), run: runReaderOf(cluster, null) }
-  const sources = [viewStore, windowsStore, ...(still === null ? [clusterStore, debugStore] : [])]
+  const sources = [viewStore, windowsStore, clusterStore, debugStore, stills]
   let last: { readonly states: readonly unknown[]; readonly scene: Scene } | undefined
   return {
     // Every part of the picture calls this in every frame, so it mostly returns the last scene.
     getState() {
       if (last !== undefined && areCurrent(last.states, sources)) return last.scene
-      const next = { ...(still ?? { ...momentIn(stores), ...ofRun }), ...choicesIn(stores) }
+      const next = {
+        ...(stills.getState() ?? { ...momentIn(stores), ...ofRun }),
+        ...choicesIn(stores),
+      }
       const scene = last !== undefined && shallow(last.scene, next) ? last.scene : next
       last = { states: sources.map((source) => source.getState()), scene }
       return scene

@@ -1,21 +1,23 @@
+import type { Move } from '../../../playground/debug/debugger'
 import type { Demo } from '../../../playground/demos/demos'
 import { lessonLink, sections } from '../../../route'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import styles from './Talk.module.css'
-import type { TalkPlayer } from './use-talk'
 
-interface DemoBarProps extends Pick<TalkPlayer, 'index' | 'move'> {
-  readonly frames: number
+interface DemoBarProps {
+  readonly index: number
+  readonly move: (to: Move) => void
+  readonly slides: number
   readonly onWhatIf: () => void
 }
 
 /** How far a demo has come, What if…, Back and Next. */
-export function DemoBar({ index, frames, move, onWhatIf }: DemoBarProps) {
+export function DemoBar({ index, slides, move, onWhatIf }: DemoBarProps) {
   return (
     <nav className={styles.bar} aria-label="Steps">
       <div className={styles.progress}>
-        <span className="vh">{`${index + 1} of ${frames}`}</span>
-        {Array.from({ length: frames }, (_, i) => (
+        <span className="vh">{`${index + 1} of ${slides}`}</span>
+        {Array.from({ length: slides }, (_, i) => (
           <i key={i} data-done={i <= index} />
         ))}
       </div>
@@ -24,7 +26,7 @@ export function DemoBar({ index, frames, move, onWhatIf }: DemoBarProps) {
       </button>
       <BackAndNext
         onBack={index === 0 ? null : () => move('previousStep')}
-        onNext={index === frames - 1 ? null : () => move('nextStep')}
+        onNext={index === slides - 1 ? null : () => move('nextStep')}
       />
     </nav>
   )

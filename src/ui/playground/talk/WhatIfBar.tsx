@@ -27,11 +27,11 @@ import { whatIfMenus, type MenuName } from './what-if-menus'
 interface WhatIfBarProps {
   readonly parts: Parts
   /** Leads back while the user has not acted yet. Null once there is a “what if”. */
-  readonly onLeave: (() => void) | null
+  readonly back: { readonly label: string; readonly leave: () => void } | null
 }
 
 /** Four plain actions, the keys through time, and the way back. */
-export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
+export function WhatIfBar({ parts, back }: WhatIfBarProps) {
   const moves = useMoves()
   const isBusy = useStore(busyStoreOf(useStores().cluster)) !== null
   useReplay(usePlayback())
@@ -49,7 +49,7 @@ export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
           </MenuButton>
         ))}
       </div>
-      {onLeave === null && (
+      {back === null && (
         <div className={styles.keys} role="group" aria-label="Move through the story">
           <MoveButton player={moves} to="previousStep" />
           <PlayButton />
@@ -59,9 +59,9 @@ export function WhatIfBar({ parts, onLeave }: WhatIfBarProps) {
       <div className={styles.ways}>
         <WayButton action={timeActions.copyToSandbox} className="btn" data-copy />
         <WayButton action={timeActions.backToSource} className="btn ink" />
-        {onLeave !== null && (
-          <button type="button" className="btn ink" disabled={isBusy} onClick={onLeave}>
-            Back to the demo
+        {back !== null && (
+          <button type="button" className="btn ink" disabled={isBusy} onClick={back.leave}>
+            {back.label}
           </button>
         )}
       </div>

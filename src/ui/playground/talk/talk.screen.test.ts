@@ -3,8 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { serverId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
 import { demos, findDemo } from '../../../playground/demos/demos'
-import { recordDemo } from '../../../playground/demos/record-demo'
-import { saveInEntry } from '../../../playground/store/address'
+import { makeDemoDeck } from '../../../playground/demos/demo-deck'
 import type { OpenedApp } from '../../app/testing/open-app'
 import {
   all,
@@ -17,22 +16,22 @@ import {
 } from '../../app/testing/read-page'
 import { selectServerOf } from '../../app/testing/select-server'
 import { openSlides, says, setReducedMotion, stepRow } from '../../app/testing/slides'
-import { talks } from './use-talk'
+import { openedDemos } from './demo-player'
 
 const invitation = /^Your turn/u
 const menuItems = () => attributesOf('[role=menuitem]', 'aria-label')
 
-/** Opens a demo, and goes to a frame by a clicker. Frames are counted from 0. */
-async function openAt(name: string, frame: number): Promise<OpenedApp> {
+/** Opens a demo, and goes to a slide by a clicker. Slides are counted from 0. */
+async function openAt(name: string, slide: number): Promise<OpenedApp> {
   const app = await openSlides(`#/demo/${name}`)
   await says(/\?$/u)
-  for (let i = 0; i < frame; i++) await app.user.keyboard('{PageDown}')
-  await becomes(() => textsOf('nav .vh')[0]?.split(' ')[0], `${frame + 1}`)
+  for (let i = 0; i < slide; i++) await app.user.keyboard('{PageDown}')
+  await becomes(() => textsOf('nav .vh')[0]?.split(' ')[0], `${slide + 1}`)
   await one('[data-sentence][aria-busy=false]')
   return app
 }
 
-/** Opens a demo on the way to its second frame, with a clock that stands still. */
+/** Opens a demo on the way to its second slide, with a clock that stands still. */
 async function openInMotion(): Promise<OpenedApp> {
   const app = await openAt('election', 0)
   setReducedMotion(false)
@@ -84,9 +83,9 @@ describe('a demo', () => {
   })
 
   it('opens its run at the question, so that a script finds what the picture shows', async () => {
-    const { frames } = await recordDemo(findDemo('write')!)
+    const { marks } = await makeDemoDeck(findDemo('write')!)
     const app = await openAt('write', 0)
-    expect(app.cluster.state().moment?.event).toBe(frames[0]?.world.count)
+    expect(app.cluster.state().moment?.event).toBe(marks[0]?.world.count)
   })
 
   it('ends a motion at a script’s request, instead of leading back from its branch', async () => {
@@ -96,28 +95,28 @@ describe('a demo', () => {
     expect(app.cluster.state().shown).toBe(app.cluster.state().live)
   })
 
-  it.each(demos)('$name turns from its question to the next frame, and back', async (demo) => {
-    const { frames } = await recordDemo(demo)
+  it.each(demos)('$name turns from its question to the next slide, and back', async (demo) => {
+    const { deck, marks } = await makeDemoDeck(demo)
     const app = await openAt(demo.name, 1)
-    await says(frames[1]!.sentence)
-    expect(app.cluster.state().moment?.event).toBe(frames[1]?.world.count)
+    await says(deck.slides[1]!.sentence)
+    expect(app.cluster.state().moment?.event).toBe(marks[1]?.world.count)
     await app.press('Back')
-    await becomes(() => app.cluster.state().moment?.event, frames[0]?.world.count)
+    await becomes(() => app.cluster.state().moment?.event, marks[0]?.world.count)
   })
 
   it.each(['write', 'partition'])('%s keeps a turn of the stills while it opens', async (name) => {
     const link = `#/demo/${name}`
-    const set = talks.set.bind(talks)
-    const spy = vi.spyOn(talks, 'set').mockImplementation((...given) => {
-      saveInEntry({ frame: { link, index: 1 } })
-      return set(...given)
+    const spy = vi.spyOn(openedDemos, 'set').mockImplementationOnce(() => {
+      history.replaceState(history.state, '', `${link}/2`)
+      dispatchEvent(new PopStateEvent('popstate'))
+      return openedDemos
     })
     await openSlides(link)
-    await says((await recordDemo(findDemo(name)!)).frames[1]!.sentence)
+    await says((await makeDemoDeck(findDemo(name)!)).deck.slides[1]!.sentence)
     spy.mockRestore()
   })
 
-  it('names the heartbeats of the frame that is about them, and no others', async () => {
+  it('names the heartbeats of the slide that is about them, and no others', async () => {
     const app = await openAt('election', 4)
     const flying = () => attributesOf('[data-message] button', 'aria-label')
     expect(flying()).toEqual([])
@@ -127,7 +126,7 @@ describe('a demo', () => {
     expect(textsOf('[data-message]').join()).toContain('heartbeat')
   })
 
-  it('has the story’s sentence where a script goes between two frames', async () => {
+  it('has the story’s sentence where a script goes between two slides', async () => {
     const app = await openAt('partition', 0)
     await app.cluster.goTo(26)
     await says(/S3/u)
@@ -142,9 +141,9 @@ describe('a demo', () => {
     await becomes(() => textsOf('nav .vh')[0]?.split(' ')[0], '7')
   })
 
-  it('keeps its frame through a reload, also in the other ending', async () => {
+  it('keeps its slide through a reload, also in the other ending', async () => {
     const app = await openAt('figure-8', 6)
-    await becomes(() => history.state.frame?.index, 6)
+    await arrivesAt('#/demo/figure-8/7')
     app.close()
     await openSlides(null)
     await says(/^\(e\) Back to \(c\)/u)
@@ -157,30 +156,30 @@ describe('What if…', () => {
     await app.press('What if…')
     await says(invitation)
     expect(textsOf('[aria-label=Actions] button')).toEqual(['Write', 'Crash', 'Cut', 'More'])
-    expect(location.hash).toBe('#/demo/partition')
+    expect(location.hash).toBe('#/demo/partition/6')
     await app.press('Back to the demo')
     await says(/^Client B writes x=3/u)
   })
 
-  it('tells what follows, stays paused, and leads back to the same frame', async () => {
+  it('tells what follows, stays paused, and leads back to the same slide', async () => {
     const app = await openAt('figure-8', 6)
     await app.press('What if…')
     await chooseForServer(app, 'Crash', 'Crash S4')
     await says(/^S4 crashes/u)
-    await arrivesAt(/^#\/demo\/figure-8\?try=/u)
+    await arrivesAt(/^#\/demo\/figure-8\/7\?try=/u)
     await choose(app, 'Write', 'Write x=5 at S1')
     await says(/x=5.* committed/u)
     expect(app.cluster.isPlaying()).toBe(false)
     await app.press('Back to the demo')
     await says(/^\(e\) Back to \(c\)/u)
-    expect(location.hash).toBe('#/demo/figure-8')
+    expect(location.hash).toBe('#/demo/figure-8/7')
   })
 
-  it('begins at the frame, also while the motion to it is under way', async () => {
-    const { frames } = await recordDemo(findDemo('election')!)
+  it('begins at the slide, also while the motion to it is under way', async () => {
+    const { marks } = await makeDemoDeck(findDemo('election')!)
     const app = await openInMotion()
     await app.press('What if…')
-    await becomes(() => app.cluster.state().moment?.event, frames[1]?.world.count)
+    await becomes(() => app.cluster.state().moment?.event, marks[1]?.world.count)
   })
 
   it('says that the servers are starting, and offers nothing else meanwhile', async () => {
@@ -227,16 +226,16 @@ describe('What if…', () => {
     const app = await openAt('partition', 2)
     await app.press('What if…')
     await choose(app, 'More', 'The whole run in detail')
-    await arrivesAt('#/demo/partition?panel=story')
+    await arrivesAt('#/demo/partition/3?panel=story')
     await one('[aria-label=Story]')
     expect(app.viewStore.getState().grain).toBe('substep')
   })
 })
 
-describe('Try it', () => {
+describe('What if… in a lesson', () => {
   it('has nothing that the lesson has not shown', async () => {
     const app = await openSlides('#/learn/in-15-minutes/why-copies')
-    await app.press('Try it')
+    await app.press('What if…')
     await says(invitation)
     await selectServerOf(app, 'Restart S4')
     await app.press('Crash')
@@ -254,7 +253,7 @@ describe('Try it', () => {
 
   it('promises no write that cannot finish, and is turned by a clicker', async () => {
     const app = await openSlides('#/learn/in-15-minutes/why-copies')
-    await app.press('Try it')
+    await app.press('What if…')
     await chooseForServer(app, 'Cut', 'Isolate S1')
     await says(/Writes have to wait/u)
     await app.user.keyboard('{PageUp}')
@@ -266,7 +265,7 @@ describe('Try it', () => {
 
   it('says why a write still waits when new ones can finish', async () => {
     const app = await openSlides('#/learn/in-15-minutes/why-copies')
-    await app.press('Try it')
+    await app.press('What if…')
     await chooseForServer(app, 'Crash', 'Restart S4')
     await choose(app, 'Cut', 'Split in two')
     await choose(app, 'Write', 'Write x=2')
@@ -278,7 +277,7 @@ describe('Try it', () => {
 
   it('has the parts that its step shows on request', async () => {
     const app = await openSlides('#/learn/sessions/end')
-    await app.press('Try it yourself')
+    await app.press('What if…')
     await says(invitation)
     expect(textsOf('main').join()).toContain('notes sessions values')
   })
@@ -290,16 +289,18 @@ describe('Try it', () => {
       await Promise.resolve()
       hashWhenSaved = location.hash
     })
-    await app.press('Try it')
+    await app.press('What if…')
+    await chooseForServer(app, 'Crash', 'Crash S2')
     await arrivesAt(/try=/u)
     expect(hashWhenSaved).toBe('#/learn/in-15-minutes/why-copies')
   })
 
   it('tells the story once the lesson has its words, also when it is reopened', async () => {
     const app = await openSlides('#/learn/in-15-minutes/second-write')
-    await app.press('Try it')
+    await app.press('What if…')
     await chooseForServer(app, 'Crash', 'Crash S1')
     await says(/^The leader S1 crashes/u)
+    await arrivesAt(/try=/u)
     const address = location.hash
     const entry: unknown = history.state
     await app.press('Sandbox')

@@ -97,9 +97,7 @@ it.each([
   { width: 844, height: 390, most: 72 },
 ])('has its buttons in one row at $width×$height', async ({ width, height, most }) => {
   await open(width, height)
-  await stores.cluster.byLesson(() =>
-    stores.cluster.load(newWorld({ ...plainHeader, run: 'other' })),
-  )
+  await stores.cluster.load(newWorld({ ...plainHeader, run: 'other' }))
   stores.viewStore.setState({ grain: 'message', selection: { type: 'link', a: s1, b: s2 } })
   await expect.element(page.getByRole('button', { name: 'only S1 and S2' })).toBeVisible()
   await expect.element(page.getByRole('button', { name: 'Back to my run' })).toBeVisible()

@@ -3,7 +3,6 @@ import { createElement, type ReactNode } from 'react'
 import { beforeEach, describe, expect, it } from 'vitest'
 
 import { s1, s2 } from '../../../core/server/testing/servers'
-import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { shownBranch } from '../../../playground/store/debug-store'
@@ -125,22 +124,6 @@ describe('the time bar', () => {
     await stores.user.keyboard('b')
     await becomes(() => stores.cluster.state().shown, left)
     await seesTexts('[data-testid=playback]', ['Recording main'])
-  })
-
-  it('leaves out the introduction’s copy when B shows the next branch', async () => {
-    const { cluster } = stores
-    await cluster.byLesson(() => cluster.load(newWorld({ ...plainHeader, run: 'introduction' })))
-    await cluster.backToOwn()
-    await cluster.goTo(12)
-    await cluster.fork()
-    await cluster.goTo(12, cluster.state().branches[0]?.id)
-    expect(cluster.state().branches.map(({ isWatched }) => isWatched === true)).toEqual([
-      false,
-      true,
-      false,
-    ])
-    await stores.user.keyboard('b')
-    await becomes(() => shownBranch(cluster.state()).name, 'fork 1')
   })
 
   it('says that it runs on, until Space stops it', async () => {

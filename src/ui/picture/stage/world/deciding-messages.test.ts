@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 
-import { recordScenario } from '../../../../playground/debug/rules/record-scenario'
+import { played } from '../../../../deck/testing/played'
 import { usualSpec } from '../../../parts/picture-context'
 import type { Scene } from '../../scene/scene'
 import { decidingMessages } from './deciding-messages'
 
 it('of a batch, the message with the later term is the one that has deposed a leader', async () => {
-  const { steps } = await recordScenario(`cluster S1 S2 S3 S4 S5
+  const { steps } = await played(`cluster S1 S2 S3 S4 S5
 timeout S1
 settle
 hb S1

@@ -1,18 +1,17 @@
 import { expect, it } from 'vitest'
 
-import { recordScenario } from '../../../../playground/debug/rules/record-scenario'
+import { played } from '../../../../deck/testing/played'
 import { drawnFlights } from '../../layout/detail'
 import { noteFirstLooks } from './world-flights'
 
 it('no more words fly than there are servers, besides those of an election', async () => {
-  const { last } = await recordScenario(`cluster S1 S2 S3
+  const { world } = await played(`cluster S1 S2 S3
 timeout S1
 settle
 put A x=1 @S1
 put B x=2 @S1
 put C x=3 @S1
 timeout S2`)
-  const { world } = last.applied
   const flights = drawnFlights(world, 0)
   const first = new Map()
   noteFirstLooks(first, flights, world)

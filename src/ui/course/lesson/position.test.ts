@@ -28,7 +28,7 @@ it.each([
   [ending, '#/learn/mine/end'],
 ])('step %d has the address %s, which opens it', (step, address) => {
   const { view, position } = open()
-  position.setState({ step })
+  position.setState({ ...position.getState(), step })
   expect(formatRoute(view.getState().route)).toBe(address)
   const other = open()
   navigate(other.view, parseRoute(address) ?? expect.fail('no page'))
@@ -38,15 +38,15 @@ it.each([
 it('takes published numbers, in addresses and in saved answers, to the steps that claim them', () => {
   const { view, position } = open({ step: 1, solved: [3, 'gone'] })
   expect(position.getState()).toMatchObject({ step: 3, solved: [1] })
-  position.setState({ solved: [1, 3] })
-  expect(view.getState().route).toMatchObject({ step: 1, solved: ['front', 'back'] })
+  position.setState({ ...position.getState(), solved: [1, 3] })
+  expect(view.getState().route).toMatchObject({ step: 'back', solved: ['front', 'back'] })
 })
 
 it('keeps the position in a lesson apart from the lesson that is opened next', () => {
   const { view, position } = open({ step: 'back' })
   expect(position.getState().step).toBe(3)
   navigate(view, lessonPage('long', 7))
-  position.setState({ step: 2 })
+  position.setState({ ...position.getState(), step: 2 })
   expect(position.getState().step).toBe(3)
   expect(view.getState().route).toMatchObject({ name: 'long', step: 7 })
 })

@@ -1,20 +1,20 @@
-import type { Debugger } from '../../../playground/debug/debugger'
-import { paceOf } from '../../../playground/debug/moves/step-pace'
-import { storyOf } from '../../../playground/story/story'
-import type { EventTime } from '../../../playground/story/timeline/timeline-data'
+import type { Debugger } from '../../playground/debug/debugger'
+import { paceOf } from '../../playground/debug/moves/step-pace'
+import { storyOf } from '../../playground/story/story'
+import type { EventTime } from '../../playground/story/timeline/timeline-data'
 
 const limits = {
   /** Only the last events before a picture are played. */
   playedEvents: 300,
-  /** The same for a run whose time was paused. Each of its events is a frame. */
+  /** The same for a run whose time was paused. Each of its events is a picture. */
   pausedEvents: 30,
 }
 
-/** The time between two frames, at the usual speed. */
-const frameMs = 20
+/** The time between two pictures, at the usual speed. */
+const pictureMs = 20
 
 /** The moments that show the way from one event of a branch to a later one. The wait for the story's next step is left out. */
-export async function framesBetween(
+export async function timesBetween(
   cluster: Debugger,
   branch: string,
   from: number,
@@ -28,8 +28,8 @@ export async function framesBetween(
   // A single event, such as a crash, needs no time.
   if (times.length <= 2) return times.slice(0, -1)
   const timeAt = paceOf(times)
-  const frames: EventTime[] = []
-  for (let frame = timeAt(0); frame !== null; frame = timeAt(frames.length * frameMs))
-    frames.push(frame)
-  return frames.length > 0 ? frames : times.slice(-limits.pausedEvents, -1)
+  const shown: EventTime[] = []
+  for (let time = timeAt(0); time !== null; time = timeAt(shown.length * pictureMs))
+    shown.push(time)
+  return shown.length > 0 ? shown : times.slice(-limits.pausedEvents, -1)
 }

@@ -1,16 +1,16 @@
-import { unreachable } from '../../core/lib/assert'
-import { digestText } from '../../core/lib/digest'
-import { draw, randomFrom } from '../../core/lib/random'
-import type { ServerId } from '../../core/raft/index'
-import { defaultLinkRule, defaultLinks, type LinkRules } from '../../core/server/links'
-import type { Predicate } from '../../core/world/predicate/predicate'
-import { invariantNames } from '../../runtime/scenario/language/expectation'
-import { parsePredicate } from '../../core/world/predicate/predicate-parse'
-import type { Request } from '../../core/world/request'
-import { changeLinks } from '../../runtime/cluster/links-change'
-import { parseScenario } from '../../runtime/scenario/language/parse'
-import { nameOfCode } from '../../runtime/scenario/language/pattern'
-import type { ScenarioError } from '../../runtime/scenario/language/reading'
+import { unreachable } from '../core/lib/assert'
+import { digestText } from '../core/lib/digest'
+import { draw, randomFrom } from '../core/lib/random'
+import type { ServerId } from '../core/raft/index'
+import { defaultLinkRule, defaultLinks, type LinkRules } from '../core/server/links'
+import type { Predicate } from '../core/world/predicate/predicate'
+import { invariantNames } from '../runtime/scenario/language/expectation'
+import { parsePredicate } from '../core/world/predicate/predicate-parse'
+import type { Request } from '../core/world/request'
+import { changeLinks } from '../runtime/cluster/links-change'
+import { parseScenario } from '../runtime/scenario/language/parse'
+import { nameOfCode } from '../runtime/scenario/language/pattern'
+import type { ScenarioError } from '../runtime/scenario/language/reading'
 import {
   firstServers,
   initialStateOf,
@@ -22,8 +22,8 @@ import {
   type Statement,
   type Supposition,
   type Target,
-} from '../../runtime/scenario/language/syntax'
-import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
+} from '../runtime/scenario/language/syntax'
+import { usualParts, type PicturePart } from '../runtime/scenario/language/picture-parts'
 import { defaultParts } from './default-parts'
 
 /** A scenario with words in it: what the learner reads, is asked, and sees between the sentences. */
@@ -138,13 +138,22 @@ export function isLesson({ lines }: Scenario): boolean {
 export function parseLesson(text: string): Lesson | readonly ScenarioError[] {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') return parsed.errors
-  const { scenario } = parsed
-  const steps = stepsOf(scenario)
-  if (steps.length === 0)
-    return [{ line: 1, column: 1, sentence: 'Expected a lesson, with at least one `say` line.' }]
+  const lesson = lessonOf(parsed.scenario)
+  if (lesson.steps.length > 0) return lesson
+  return [{ line: 1, column: 1, sentence: 'Expected a lesson, with at least one `say` line.' }]
+}
+
+/** Any scenario as a lesson. Without a `say` line, it has no steps. */
+export function lessonOf(scenario: Scenario): Lesson {
   const first = scenario.lines.findIndex(({ statement }) => statement?.type === 'say')
   const opening = scenario.lines.slice(0, first + 1)
-  return { ...headOf(scenario), scenario, opening, steps, goal: goalOf(scenario) }
+  return {
+    ...headOf(scenario),
+    scenario,
+    opening,
+    steps: stepsOf(scenario),
+    goal: goalOf(scenario),
+  }
 }
 
 function headOf(scenario: Scenario): LessonHead {
@@ -239,6 +248,11 @@ export function linesTo(
       ({ statement }) => statement?.type === 'fork' || statement?.type === 'skip',
     ) + 1
   return { unseen: lines.slice(0, first), played: lines.slice(first) }
+}
+
+/** Whether the way to a step, counted from 0, goes back in time. */
+export function isRewind({ steps }: Lesson, step: number): boolean {
+  return steps[step - 1]?.lines.some(({ statement }) => statement?.type === 'fork') === true
 }
 
 /** Whether a request of a step's lines is an event that the learner sees. */

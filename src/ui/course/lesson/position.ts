@@ -1,24 +1,18 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react'
 
-import { findStep, stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { findStep, stepLabel, type Lesson } from '../../../deck/lesson'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { withPage } from '../../../playground/store/navigate'
 import {
   ending,
   firstPosition,
   type LessonPage,
-  type LessonPosition,
+  type Position,
   type StepLabel,
 } from '../../../route'
 import type { ViewStore } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
-
-/** A player's view of the step. The editor's preview has a store of its own. */
-export interface PositionStore {
-  readonly getState: () => LessonPosition
-  readonly setState: (change: Partial<LessonPosition>) => void
-  readonly subscribe: (listener: () => void) => () => void
-}
+import type { PositionStore } from '../../player/deck-player'
 
 /** The position in the lesson of the page's address. Says so if the lesson lacks the step that the address names. */
 export function usePosition(name: string, lesson: Lesson): PositionStore {
@@ -33,7 +27,7 @@ export function usePosition(name: string, lesson: Lesson): PositionStore {
         ? `This lesson has no step ${label}: its last one is ${lesson.steps.length}.`
         : `This lesson has no step “${label}”, so it begins with its first one.`,
     )
-    position.setState({ step: positionOf(lesson, label) })
+    position.setState({ ...position.getState(), step: positionOf(lesson, label) })
   }, [clusterStore, position, lesson, label])
   return position
 }
@@ -49,7 +43,7 @@ function useStepLabel(name: string): StepLabel | null {
  * lives until the next render and must not act on the new one's step.
  */
 export function positionIn(view: ViewStore, name: string, lesson: Lesson): PositionStore {
-  let last: { page: LessonPage | null; position: LessonPosition } = {
+  let last: { page: LessonPage | null; position: Position } = {
     page: null,
     position: firstPosition,
   }
@@ -66,9 +60,9 @@ export function positionIn(view: ViewStore, name: string, lesson: Lesson): Posit
       if (page === null) return
       const changed = {
         ...page,
-        step: step === undefined ? page.step : step === 1 ? null : stepLabel(lesson, step),
-        solved: solved?.map((each) => stepLabel(lesson, each)) ?? page.solved,
-        moves: moves ?? page.moves,
+        step: step === 1 ? null : stepLabel(lesson, step),
+        solved: solved.map((each) => stepLabel(lesson, each)),
+        moves,
       }
       view.setState((state) => withPage(state, changed))
     },

@@ -8,7 +8,7 @@ import { storageKeys } from '../../../runtime/storage/keys'
 import { openStored } from '../../../runtime/storage/stored'
 import { jsonFile, openStoredWork } from '../../../runtime/storage/stored-work'
 import { requestsOfRun } from '../../../runtime/scenario/from-run/requests-in'
-import type { Goal, Lesson } from '../../../course/lesson/lesson'
+import type { Goal, Lesson } from '../../../deck/lesson'
 import { progressIn, type Progress } from '../../../course/lesson/puzzle'
 import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
 import { puzzleOfMoves } from '../../../course/lesson/simulated-attempt'
@@ -19,9 +19,9 @@ import type { Overwrites } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { overwritesIn } from '../../picture/logs/world/log-changes'
-import type { LessonPlayer } from './lesson-player'
-import { pointShown, type Picture } from './lesson-run'
-import type { PositionStore } from './position'
+import type { PositionStore } from '../../player/deck-player'
+import { pointShown } from './puzzle-run'
+import type { LessonPlayer } from './use-lesson-player'
 
 /**
  * What the board shows. attempt: the learner's kept moves. solution: their last solution. other: another moment or
@@ -55,16 +55,14 @@ export function useProgress(
   const [progress, setProgress] = useState<ShownProgress>(null)
   if (goal === null && progress !== null) setProgress(null)
   // It changes when the player has brought the servers somewhere, however quickly.
-  const end = useFrameStore(player.playback, (state) => [state.end])
+  const end = useFrameStore(player.puzzle.store, (state) => [state.end])
   useEffect(() => followActions(player, cluster, kept), [player, cluster, kept])
   useEffect(() => {
-    if (goal === null || player.firstPicture() === null || isWorking) return
+    const { start, end: endOfMoves } = player.puzzle.store.getState()
+    if (goal === null || start === null || isWorking) return
     let isStale = false
-    const isTheirTurn = player.learnersTurn()
-    const runs = [
-      readRun(player, cluster),
-      readRun(player, cluster, player.playback.getState().end),
-    ] as const
+    const isTheirTurn = player.puzzle.learnersTurn()
+    const runs = [readRun(player, cluster), readRun(player, cluster, endOfMoves)] as const
     void Promise.all(runs).then(([run, attempt]) => {
       if (isStale || !isTheirTurn()) return
       if (run === null) return setProgress('elsewhere')
@@ -102,14 +100,14 @@ export async function keepUpTo(
   cluster: Debugger,
   kept: KeptMoves,
 ): Promise<void> {
-  const { lesson, playback } = player
-  const { index, hasOtherMoves = false } = playback.getState()
-  const isTheirTurn = player.learnersTurn()
-  if (lesson.goal === null || index > 0 || hasOtherMoves || !isTheirTurn()) return
-  playback.setState({ end, hasRefusedMove: false, deliveredAll: null })
+  const { store, learnersTurn } = player.puzzle
+  const isTheirTurn = learnersTurn()
+  const isAtPuzzle = player.deck.goal !== null && player.state().index === 0
+  if (!isAtPuzzle || store.getState().hasOtherMoves || !isTheirTurn()) return
+  store.setState({ end, hasRefusedMove: false, deliveredAll: null })
   const run = await readRun(player, cluster, end)
   const moves = run && movesIn(run, player)
-  if (moves !== null && isTheirTurn() && playback.getState().end === end) kept.setAttempt(moves)
+  if (moves !== null && isTheirTurn() && store.getState().end === end) kept.setAttempt(moves)
 }
 
 function shownRun(
@@ -118,7 +116,7 @@ function shownRun(
   attempt: readonly Request[] | null,
 ): ShownRun {
   if (moves === null) return 'timed'
-  if (player.playback.getState().hasOtherMoves === true) return 'solution'
+  if (player.puzzle.store.getState().hasOtherMoves) return 'solution'
   return attempt !== null && areSameMoves(moves, attempt) ? 'attempt' : 'other'
 }
 
@@ -128,8 +126,8 @@ export async function readRun(
   cluster: Debugger,
   end = pointShown(cluster),
 ): Promise<PlayedRun | null> {
-  const start: Picture | null = player.firstPicture()
-  if (start?.world == null || !leadsTo(cluster, start, end)) return null
+  const { start } = player.puzzle.store.getState()
+  if (start === null || !leadsTo(cluster, start, end)) return null
   const steps = await cluster.events(start.event + 1, end.event, end.branch).catch(() => null)
   return steps && { start: start.world, steps }
 }
@@ -148,8 +146,8 @@ const countAdvances = (requests: readonly Request[]): number =>
 /** The requests that repeat a run. Null if its time has run, because running servers take their inputs in batches. */
 function movesIn({ start, steps }: PlayedRun, player: LessonPlayer): readonly Request[] | null {
   const requests = requestsOfRun(start, steps).map(({ request }) => request)
-  const newAdvances = countAdvances(requests) - countAdvances(player.position.getState().moves)
-  const isSolution = player.playback.getState().hasOtherMoves === true
+  const newAdvances = countAdvances(requests) - countAdvances(player.state().moves)
+  const isSolution = player.puzzle.store.getState().hasOtherMoves
   const isLongStep = !isSolution && newAdvances > mostNewAdvances
   if (isLongStep || requests.some(({ type }) => type === 'play')) return null
   return requests.filter(({ type }) => type !== 'pause' && type !== 'setSpeed')
@@ -208,7 +206,7 @@ const solutions = openStoredWork(storageKeys.puzzleSolution, {
  * never continues an outdated copy. The moves of a history entry count only if the storage lacks or has refused them.
  */
 export function useKeptMoves(player: LessonPlayer): KeptMoves {
-  const { lesson, position } = player
+  const { lesson } = player
   const { viewStore } = useStores()
   // The name is read once for each lesson, because the address may name the next one before this one is gone.
   const name = useMemo(
@@ -219,22 +217,23 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
   useLayoutEffect(() => {
     if (name === null) return
     const load = (): boolean => {
-      const moves = readAttempt(name, position)
-      if (areSameMoves(moves, position.getState().moves)) return false
-      position.setState({ moves })
+      const own = player.state().moves
+      const moves = readAttempt(name, own)
+      if (areSameMoves(moves, own)) return false
+      player.setMoves(moves)
       return true
     }
     load()
     return attempts.subscribe(() => {
-      if (load() && position.getState().step === 1) player.showMoves()
+      if (load() && player.state().step === 1) player.puzzle.showMoves()
     })
-  }, [name, player, position])
+  }, [name, player])
 
   return useMemo(() => {
     return {
       name,
       setAttempt(moves) {
-        position.setState({ moves })
+        player.setMoves(moves)
         if (name === null) return
         const isSaved = attempts.write(name, moves)
         const outdatedMoves = isSaved ? '' : JSON.stringify(storedAttempts.read(name))
@@ -245,7 +244,7 @@ export function useKeptMoves(player: LessonPlayer): KeptMoves {
       },
       solution: () => (name === null ? null : solutions.read(name)),
     }
-  }, [name, position])
+  }, [name, player])
 }
 
 /**
@@ -267,7 +266,7 @@ export function usePuzzleOfMoves(
     if (published === null || !showsMoves) return undefined
     let latest: readonly Request[] | null = null
     const choose = async (): Promise<void> => {
-      const moves = readAttempt(name, position)
+      const moves = readAttempt(name, position.getState().moves)
       latest = moves
       const puzzle = await puzzleOfMoves(moves, today, published)
       if (latest === moves) setChosen(puzzle)
@@ -284,9 +283,8 @@ export function usePuzzleOfMoves(
 }
 
 /** The stored moves, or those of the history entry if the storage lacks or has refused them. */
-function readAttempt(name: string, position: PositionStore): readonly Request[] {
+function readAttempt(name: string, own: readonly Request[]): readonly Request[] {
   const stored = attempts.read(name)
-  const own = position.getState().moves
   const isOutdated = own.length > 0 && JSON.stringify(stored) === savedInEntry().outdatedMoves
   return stored === null || isOutdated ? own : stored
 }

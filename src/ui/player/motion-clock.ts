@@ -1,15 +1,4 @@
-import type { Request } from '../../../core/world/request'
-import { runOutMs, runOutTimer } from '../../picture/stage/server/timer-run-out'
-
-/** How long the picture rests, in milliseconds. */
-export const restMs = {
-  /** With a new sentence, before its first event. */
-  sentence: 600,
-  /** Under the banner of a rewind or a skip: at least, for each character, and at most. */
-  banner: { least: 1400, perCharacter: 40, most: 3000 },
-  /** Between two messages of a puzzle. */
-  delivery: 160,
-} as const
+import { runOutTimer } from '../picture/stage/server/timer-run-out'
 
 /** The time of one motion. It can be paused, and once it is hurried, no rest takes any time. */
 export class MotionClock {
@@ -69,27 +58,4 @@ export class MotionClock {
       return this.rest(ms)
     })
   }
-}
-
-/** Waits before the `nth` event of a motion. The rests get shorter, so that a long step doesn't take too long. */
-export async function restBefore(request: Request, nth: number, clock: MotionClock): Promise<void> {
-  if (nth > 0) await clock.rest(request.type === 'step' ? 16 : Math.max(120, 500 - 20 * nth))
-  if (request.type === 'timeout' && request.timer === 'election') await clock.runOut(request.server)
-}
-
-/** Waits before an event of a motion that has to end in `left.ms`. The events that are left share this time. */
-export async function restWithin(
-  request: Request,
-  left: { readonly ms: number; readonly events: number },
-  clock: MotionClock,
-): Promise<void> {
-  const isElection = request.type === 'timeout' && request.timer === 'election'
-  if (isElection && left.ms > 2 * runOutMs) return clock.runOut(request.server)
-  // The last share is for drawing the last event.
-  await clock.rest(Math.min(restMs.sentence, left.ms / (left.events + 1)))
-}
-
-export function bannerMs(text: string): number {
-  const { least, perCharacter, most } = restMs.banner
-  return Math.min(most, Math.max(least, perCharacter * text.length))
 }

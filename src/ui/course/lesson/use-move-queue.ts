@@ -2,8 +2,8 @@ import { useState } from 'react'
 
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { useRequest } from '../../parts/use-request'
-import type { LessonPlayer } from './lesson-player'
-import { MotionClock } from './pace'
+import { MotionClock } from '../../player/motion-clock'
+import type { LessonPlayer } from './use-lesson-player'
 
 /** A move calls `begin` right before each of its requests, and stops if the result is false. */
 export type QueuedMove = (begin: () => boolean, clock: MotionClock) => Promise<void>
@@ -33,7 +33,7 @@ export function useMoveQueue(player: LessonPlayer): MoveQueue {
 
   async function press(button: string, move: QueuedMove): Promise<void> {
     if (last?.button === button) return
-    const isTheirTurn = player.learnersTurn()
+    const isTheirTurn = player.puzzle.learnersTurn()
     const clock = new MotionClock()
     let state: 'waiting' | 'begun' | 'cancelled' = 'waiting'
     const remove = () => setPresses((old) => old.filter((each) => each.cancel !== cancel))
@@ -53,7 +53,7 @@ export function useMoveQueue(player: LessonPlayer): MoveQueue {
   }
 
   function after(task: () => Promise<void>): void {
-    const isTheirTurn = player.learnersTurn()
+    const isTheirTurn = player.puzzle.learnersTurn()
     run(() => queue.run(async () => isTheirTurn() && task()))
   }
 

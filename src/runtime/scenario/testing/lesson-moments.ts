@@ -1,16 +1,12 @@
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { World } from '../../../core/world/world'
 import type { Scenario } from '../language/syntax'
-import { scenarioHeader } from './first-world'
-import { startScenario } from './run'
+import { scenarioHeader } from '../run/first-world'
+import { startScenario } from '../run/run'
 
-/** Plays a lesson in the simulator and returns the world at each of its first `count` steps. */
-export async function lessonMoments(
-  scenario: Scenario,
-  count = Infinity,
-  cluster = openSimulatedCluster(scenarioHeader),
-): Promise<World[]> {
-  const run = startScenario(scenario, cluster)
+/** Plays a lesson line by line, without a deck, and returns the world at each of its first `count` steps. */
+export async function lessonMoments(scenario: Scenario, count = Infinity): Promise<World[]> {
+  const run = startScenario(scenario, openSimulatedCluster(scenarioHeader))
   const worlds: World[] = []
   for (const line of scenario.lines) {
     const [failure] = (await run.take(line)).failures

@@ -1,5 +1,5 @@
-import type { PicturePart } from '../../runtime/scenario/language/picture-parts'
-import { statementsOf, type Scenario, type Statement } from '../../runtime/scenario/language/syntax'
+import type { PicturePart } from '../runtime/scenario/language/picture-parts'
+import { statementsOf, type Scenario, type Statement } from '../runtime/scenario/language/syntax'
 
 /**
  * The parts that a lesson draws if it doesn't choose its own. They follow from its text. Links hold whole lessons and
