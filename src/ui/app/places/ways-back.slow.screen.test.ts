@@ -248,18 +248,20 @@ describe('the address of a “what if” that this browser doesn’t have', () =
   })
 })
 
-it('lists only the branches that a lesson’s “what if” continues', async () => {
+it('lists the branches that a lesson’s “what if” continues', async () => {
   const text =
     'cluster S1 S2 S3\nmark a\nsay "One."\nfork a\ncrash S1\nsay "Two."\nfork a\nsay "Three."'
   const app = await visit(`${scenarioLink(text)}&step=end`)
-  await waitFor(() => expect(app.cluster.state().branches).toHaveLength(4))
+  await one('[data-sentence][aria-busy=false]')
   await app.press('What if…')
+  await app.press('Cut')
+  await app.press('Split in two')
   await arrivesAt(/[?&]try=/u)
   await app.press('More', await one('[aria-label=Actions]'))
   await app.press('The whole run in detail')
   await app.press('Step')
   await app.press('Branches')
-  await seesTexts('[data-branch] b', ['what if', 'run 1'])
+  await seesTexts('[data-branch] b', ['what if', 'another ending', 'A lesson'])
 })
 
 it('tells a branch’s preface before the first step of its story', async () => {
@@ -305,7 +307,7 @@ it('gives a run that begins in a “what if” without an act an address too', a
   const app = await visit('#/demo/write')
   await takeOver(app, 20)
   await app.cluster.load(worldOf(app))
-  await arrivesAt(withWhatIf('#/demo/write', app.cluster.state().live))
+  await arrivesAt(withWhatIf('#/demo/write/4', app.cluster.state().live))
 })
 
 it('names a link without a title, so that it can be told from the sandbox', async () => {

@@ -308,6 +308,8 @@ right "Lead" "It needs votes."`)
     await says(/^The end/u)
     const sandbox = app.places.sandbox.cluster.state().branches
     await app.press('What if…')
+    await app.press('Cut')
+    await app.press('Split in two')
     await arrivesAt(/^#\/scenario\?length=.*&try=/u)
     expect(titleOfRun(location.hash, null)).toBe('Two questions')
     expect(app.cluster.isPlaying()).toBe(false)

@@ -104,7 +104,7 @@ it('a puzzle gives hints and a solution by keys, and keeps its moves for another
   await sees('Hint: ', find('[aria-label=Goal]'))
   await pressUntil('{Enter}', words('elect-s2').say(2))
   await pressUntil('{ArrowRight}', 'The end.')
-  await app.press('What if…')
+  await app.press('Try it yourself')
   await hasMade(1)
   await app.press('Start again')
   await hasMade(0)

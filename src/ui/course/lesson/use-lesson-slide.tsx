@@ -86,7 +86,8 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     view:
       text === '' ? 'none' : view !== 'both' || spec.hasWrites === true || hasLogs ? view : 'ring',
     spec,
-    isMoving: phase !== 'ready',
+    // Until the motion begins, the picture may still be the one that it leads to.
+    isMoving: phase === 'covered' || after !== null,
     banner,
     timeline:
       slidePlayer.steps.length > 1 ? <ProgressBar lesson={lesson} player={slidePlayer} /> : null,

@@ -10,6 +10,7 @@ import { drawn } from '../../app/testing/clock'
 import { sees, waitFor, type OpenedApp } from '../../app/testing/open-app'
 import { all, becomes, find, one } from '../../app/testing/read-page'
 import { openSlides, says, shortLesson } from '../../app/testing/slides'
+import { readingMs } from '../../player/keyframes'
 
 const sentence = () => find('[data-testid=sentence], [data-sentence]').textContent
 
@@ -176,7 +177,9 @@ it('a frame gives ↓ back to its article after Esc, and F5 fills the screen aga
 it('K plays a demo', async () => {
   const app = await openSlides('#/demo/partition')
   await says(/^S1 leads/u)
-  await turns(app, 'k')
+  await app.user.keyboard('k')
+  await vi.advanceTimersByTimeAsync(readingMs(sentence()))
+  await says(/^(?!S1 leads, and all)/u)
 })
 
 it('a dialog that was open before Present of Check stays usable in it', async () => {
