@@ -95,7 +95,7 @@ export function LessonSlidePage({ name, player, onWhatIf }: LessonSlidePageProps
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useIsPresenting()
-  const { step, solved: solvedNow, phase } = usePlayerState(player)
+  const { step, index, solved: solvedNow, phase } = usePlayerState(player)
   const test = useAskingTest(name)
   const after = lessonAfter(name)
   // Practice has no closing slide.
@@ -143,6 +143,7 @@ export function LessonSlidePage({ name, player, onWhatIf }: LessonSlidePageProps
       {...closing}
       title={lesson.title}
       tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
+      restingSlide={puzzle === null && phase === 'ready' ? index : null}
       onInspected={() => isLooking && player.puzzle.showMoves()}
       keys={{ ...slidePlayer, isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { openApp, sees, waitFor } from '../../app/testing/open-app'
 import { all, one } from '../../app/testing/read-page'
 import { clickStep, openSlides, says, shortLesson, stepRow } from '../../app/testing/slides'
@@ -48,6 +49,18 @@ it('under Inspect, an arrow with Shift moves the run by one event, and the lesso
   await user.keyboard('{Shift>}{ArrowLeft}{/Shift}')
   await waitFor(() => expect(cluster.state().moment).not.toBeNull())
   expect(stepRow()).toMatch('2 of 3')
+})
+
+it('Inspect continues each step on the servers, so it has nothing of the later steps', async () => {
+  const { user, press, cluster } = await openSlides(scenarioLink(shortLesson))
+  const shown = () => [cluster.state().moment, shownBranch(cluster.state()).origin]
+  await says('All three wait.')
+  await press('Inspect')
+  await waitFor(() => expect(shown()).toEqual([null, 'fork']))
+  const { live } = cluster.state()
+  await user.keyboard('{ArrowRight}')
+  await waitFor(() => expect(cluster.state().live).not.toBe(live))
+  expect(shown()).toEqual([null, 'fork'])
 })
 
 it('a puzzle has no timeline, and End doesn’t lead to its solution', async () => {

@@ -18,16 +18,20 @@ interface SlidePageProps extends SlideContent {
   /** Draws the buttons beside the title, and gets the function that opens Inspect. Present leaves them out. */
   readonly tools?: (inspect: () => void) => ReactNode
   readonly keys?: StepKeys
+  /** The slide that Inspect continues on real servers, once it stands still. Otherwise null. */
+  readonly restingSlide?: number | null
   /** Called when Inspect has closed and time is paused. */
   readonly onInspected?: () => void
   readonly children?: ReactNode
 }
 
 /** A slide that fills the page, with its title, its tools and the page's keys. All details are behind Inspect. */
-export function SlidePage({ title, tools, keys, onInspected, ...slide }: SlidePageProps) {
+export function SlidePage(props: SlidePageProps) {
+  const { title, tools, keys, restingSlide = null, onInspected, ...slide } = props
   const isPresenting = useIsPresenting()
   const [isInspecting, setInspecting] = useState(false)
   const hasDetails = isInspecting && !isPresenting
+  useServersAt(hasDetails ? restingSlide : null)
   usePauseAfter(hasDetails, onInspected)
   // The verdict is about the page's servers, so it waits until they are in the picture.
   const isLive = slide.still == null && slide.view !== 'none'
@@ -52,6 +56,15 @@ export function SlidePage({ title, tools, keys, onInspected, ...slide }: SlidePa
       )}
     </main>
   )
+}
+
+/** In the deck's recording, Inspect would list the later slides, and Play would give them away. */
+function useServersAt(slide: number | null): void {
+  const { cluster } = useStores()
+  const { run } = useRequest('notice')
+  useEffect(() => {
+    if (slide !== null && cluster.state().moment !== null) run(() => cluster.fork())
+  }, [slide, cluster, run])
 }
 
 /** Only Inspect has a Pause button, so time stops when it closes. */
