@@ -12,21 +12,21 @@ test('a clicker goes through a demo, and one button returns from a “what if”
 }) => {
   await raft.visit('./#/demos')
   await view.text('A split vote').click()
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await expect(view.sections).toHaveCount(0)
   expect(await view.axe()).toEqual([])
   await view.press('PageDown', 'PageDown')
-  await view.expectFrame(/^Both run out/u)
+  await view.expectSlide(/^Both run out/u)
   await expect(view.arrows).toHaveCount(6)
 
   await view.whatIfCrashes('S3')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
   expect(await view.axe()).toEqual([])
   await view.button('Back to the demo').click()
-  await view.expectFrame(/^Both run out/u)
+  await view.expectSlide(/^Both run out/u)
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
   await view.press('PageDown')
-  await view.expectFrame(/^Each server has one vote in a term/u)
+  await view.expectSlide(/^Each server has one vote in a term/u)
 
   await view.pageLink('All demos').click()
   await view.pageLink('Sandbox').click()
@@ -45,7 +45,7 @@ test('the link Sandbox leads from a demo to the user’s cluster, and Back to th
   await expect(view.servers).toHaveCount(5)
 
   await raft.page.goBack()
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await view.whatIfCrashes('S3')
   await expect(view.sentence).toHaveText(/^S3 crashes/u)
   await view.press('p')
@@ -53,18 +53,18 @@ test('the link Sandbox leads from a demo to the user’s cluster, and Back to th
   await expect(view.servers).toHaveCount(5)
 })
 
-test('a demo keeps its frame through a reload and the browser’s Back', async ({ raft, view }) => {
+test('a demo keeps its slide through a reload and the browser’s Back', async ({ raft, view }) => {
   await raft.open({ speed: 0 })
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await view.press('PageDown')
-  await view.expectFrame(second)
+  await view.expectSlide(second)
   await raft.page.reload()
-  await view.expectFrame(second)
+  await view.expectSlide(second)
   await view.whatIfCrashes('S3')
   await expect(raft.page).toHaveURL(whatIf)
   await raft.page.goBack()
-  await view.expectFrame(second)
+  await view.expectSlide(second)
   await raft.page.goBack()
   await expect(view.button('Present')).toBeVisible()
 })
@@ -74,9 +74,9 @@ test('the way back from a “what if” survives reloads, also while it is being
   view,
 }) => {
   await raft.visit('./?speed=1#/demo/split-vote')
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await view.press('PageDown')
-  await view.expectFrame(second)
+  await view.expectSlide(second)
   await view.whatIfCrashes('S3')
   await expect(raft.page).toHaveURL(whatIf)
   const address = raft.page.url()
@@ -93,7 +93,7 @@ test('the way back from a “what if” survives reloads, also while it is being
     await expect(raft.page).toHaveURL(address)
   }
   await view.button('Back to the demo').click()
-  await view.expectFrame(second)
+  await view.expectSlide(second)
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
 })
 
@@ -103,7 +103,7 @@ test('a second tab opens a copy of a “what if” by its address', async ({
   otherTab,
 }) => {
   await raft.visit('./?speed=1#/demo/split-vote')
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await view.whatIfCrashes('S3')
   await expect(raft.page).toHaveURL(whatIf)
 
@@ -132,7 +132,7 @@ test('each “what if” has an address, and Back and a reload show the one that
   await raft.page.reload()
   await expectOnlyDown('S3')
   await view.button('Back to the demo').click()
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await view.whatIfCrashes('S2')
   await expectOnlyDown('S2')
   expect(raft.page.url()).not.toBe(first)
@@ -170,7 +170,7 @@ test('a fork that is reopened by reloads runs on after a demo, by Sandbox and by
   for (const way of ['Sandbox', 'Back'])
     await test.step(way, async () => {
       await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-      await view.expectFrame(question)
+      await view.expectSlide(question)
       await view.press('p')
       if (way === 'Back') await raft.page.goBack()
       else await view.pageLink(way).click()
@@ -189,7 +189,7 @@ test('a fork that is made after a reload runs on after a demo', async ({ raft, v
   await raft.put('x', 'after')
 
   await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-  await view.expectFrame(question)
+  await view.expectSlide(question)
   await view.press('p')
   await view.pageLink('Sandbox').click()
   await expectRunning(raft, second, 'after')

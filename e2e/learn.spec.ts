@@ -183,7 +183,7 @@ for (const [name, act] of Object.entries({
     sendApp()
     await expect(learn.earlyText).toHaveCount(0)
     await page.keyboard.press('Space')
-    await view.expectFrame(/Two of five are not enough/u)
+    await view.expectSlide(/Two of five are not enough/u)
   })
 
 test('an early exercise takes no notes before it can keep them', async ({ page, learn }) => {

@@ -58,7 +58,7 @@ test('a second tab opens lessons and links', async ({ raft, otherTab }) => {
       await expect(screen.text(card).first()).toBeVisible()
     }
     await screen.text('A split vote').click()
-    await screen.expectFrame(/^A server asks for votes/u)
+    await screen.expectSlide(/^A server asks for votes/u)
     await page.goto('about:blank')
   })
 

@@ -193,8 +193,8 @@ export class Screen {
     return this.page.getByRole('group', { name: 'Actions' })
   }
 
-  /** Waits until a demo's picture has reached the frame with this sentence. */
-  async expectFrame(words: RegExp): Promise<void> {
+  /** Waits until a demo's picture has reached the slide with this sentence. */
+  async expectSlide(words: RegExp): Promise<void> {
     await expect(this.sentence).toHaveText(words)
     await expect(this.page.locator('#root [data-sentence]')).toHaveAttribute('aria-busy', 'false')
   }

@@ -31,7 +31,7 @@ async function turnDemo(page: Page, site: string): Promise<void> {
   await expect(view.actions).toBeVisible()
   await expect(view.entriesWith('S1', 'x=2')).toBeVisible()
   await view.button('Back to the demo').press('Enter')
-  await view.expectFrame(/Client A asks for/u)
+  await view.expectSlide(/Client A asks for/u)
 }
 
 async function turnStory(page: Page, site: string): Promise<void> {

@@ -14,7 +14,7 @@ import { Network } from './network'
 import { lastExceptionIn } from './node-process'
 import { checkReply, maelstromObjection, parseOutput, withId, type Body } from './protocol'
 import { createRecorder, createRunFolder } from './recorder'
-import { reportOf, type Run } from './report'
+import { reportOf, type EndedRun } from './report'
 
 const { folder, file } = tempFolder()
 const test = (...args: readonly string[]) =>
@@ -267,7 +267,7 @@ it.each([
 
 describe('the result', () => {
   const unread = judgeTrace('{"ev":"start","nodes":["n1","n2"]}\n')
-  const clean: Run = {
+  const clean: EndedRun = {
     seed: 1,
     folder,
     problem: null,
@@ -307,7 +307,7 @@ describe('the result', () => {
     )
   })
 
-  it.each<[Partial<Run>, string]>([
+  it.each<[Partial<EndedRun>, string]>([
     [{}, 'Passed: Nothing forbidden was sent in this run, and its history is linearizable.'],
     [
       { traffic: unread, problem: { kind: 'start', text: 'n1 died.\n  | oops' } },
@@ -339,7 +339,7 @@ describe('the result', () => {
     expect(reportOf({ ...clean, traffic }).lines.at(-2)).toContain('--no-snapshots')
   })
 
-  it.each<[string, Partial<Run>, number]>([
+  it.each<[string, Partial<EndedRun>, number]>([
     ['both checks decided', {}, 0],
     ['unreadable traffic', { traffic: { ...clean.traffic, result: 'cannot be judged' } }, 2],
     ['no leader seen', { traffic: { ...clean.traffic, read: unread.read } }, 2],

@@ -17,7 +17,7 @@ import { historyFile, traceFile } from './recorder'
 import type { Coverage } from './traffic-monitor'
 
 /** Everything that is known when a run has ended. */
-export interface Run {
+export interface EndedRun {
   readonly seed: number
   readonly folder: string
   readonly problem: Problem | null
@@ -53,7 +53,7 @@ const messageFaults: readonly Fault[] = ['loss', 'reorder', 'duplicate']
 const excusedLoss =
   'A node refused an entry that it once had. Unless it takes snapshots, that is a bug: run again with --no-snapshots.'
 
-export function reportOf(run: Run): Report {
+export function reportOf(run: EndedRun): Report {
   const { history, traffic, search, ...facts } = run
   const clients = explainKeys(history, search)
   const [result, reason] = conclude(run, clients)
@@ -108,7 +108,7 @@ export function reportOf(run: Run): Report {
 
 /** One line for what decided the result, and then what is known of the traffic. */
 function causeLines(
-  { traffic }: Run,
+  { traffic }: EndedRun,
   clients: ExplainedHistory,
   reason: string,
   needsMapping: boolean,
@@ -124,7 +124,7 @@ function causeLines(
   return [cause, '', `Between the nodes: ${lines[0]}`, ...lines.slice(1)]
 }
 
-function coverageLines({ faults, coverage, traffic, seed }: Run): readonly string[] {
+function coverageLines({ faults, coverage, traffic, seed }: EndedRun): readonly string[] {
   const { partition, pause, restart } = faults
   const ofMessages = messageFaults.filter((fault) => faults[fault] > 0)
   const happened = [
@@ -143,7 +143,7 @@ function coverageLines({ faults, coverage, traffic, seed }: Run): readonly strin
   ]
 }
 
-function coverageWarnings({ requestedFaults, faults, traffic }: Run): readonly string[] {
+function coverageWarnings({ requestedFaults, faults, traffic }: EndedRun): readonly string[] {
   const missing = requestedFaults.filter((fault) => faults[fault] === 0)
   const outageCount = outages.reduce((sum, kind) => sum + faults[kind], 0)
   const { leaders } = traffic.read
@@ -162,21 +162,24 @@ function coverageWarnings({ requestedFaults, faults, traffic }: Run): readonly s
   ]
 }
 
-function reuseHint({ folder }: Run): string {
+function reuseHint({ folder }: EndedRun): string {
   const trace = join(folder, traceFile)
   const path = /^[\w./\\:-]+$/.test(trace) ? trace : `"${trace}"`
   return `Try a mapping on this trace, without a new run: raft-playground judge --mapping FILE ${path}\nThen give test the same --mapping.`
 }
 
 /** The faults that were asked for, if none of them happened. Lost and delayed messages don't stand in for an outage. */
-function missedFaults({ requestedFaults, faults }: Run): readonly Fault[] {
+function missedFaults({ requestedFaults, faults }: EndedRun): readonly Fault[] {
   const requestedOutages = outages.filter((kind) => requestedFaults.includes(kind))
   const needed = requestedOutages.length > 0 ? requestedOutages : requestedFaults
   return needed.some((fault) => faults[fault] > 0) ? [] : needed
 }
 
 /** A proven violation counts however the run ended. A pass needs a whole run, and both checks decided. */
-function conclude(run: Run, clients: ExplainedHistory): readonly [keyof typeof results, string] {
+function conclude(
+  run: EndedRun,
+  clients: ExplainedHistory,
+): readonly [keyof typeof results, string] {
   const { traffic, history, problem } = run
   const { finding } = traffic
   if (finding !== null)

@@ -14,7 +14,7 @@ import type { Plan } from './nemesis'
 import { defaultFaults, faultNames, type Fault } from './network'
 import { runPhases } from './phases'
 import { createRecorder, createRunFolder, traceFile } from './recorder'
-import { reportOf, type Run } from './report'
+import { reportOf, type EndedRun } from './report'
 
 interface Flags extends Readonly<Record<'nodes' | 'timeout' | 'faults' | 'out', string>> {
   readonly time?: string
@@ -133,7 +133,7 @@ async function runCluster(cluster: Cluster, plan: Plan): Promise<NodeJS.Signals 
   return received
 }
 
-function endRun(cluster: Cluster, plan: Plan): Run {
+function endRun(cluster: Cluster, plan: Plan): EndedRun {
   const { problem, processes, clients, network, monitor, warnings, recorder } = cluster
   const { traffic, history } = recorder.finish()
   const showProgress = startProgress()

@@ -128,10 +128,10 @@ function withoutTwins(decisions: readonly ServerDecision[]): readonly ServerDeci
   })
 }
 
-type Run = readonly [ServerDecision, ...ServerDecision[]]
+type JoinedDecisions = readonly [ServerDecision, ...ServerDecision[]]
 
 /** Joins consecutive decisions that say the same about consecutive indexes. */
-function runs(decisions: readonly ServerDecision[]): readonly Run[] {
+function runs(decisions: readonly ServerDecision[]): readonly JoinedDecisions[] {
   const joined: [ServerDecision, ...ServerDecision[]][] = []
   for (const decision of decisions) {
     const run = joined.at(-1)

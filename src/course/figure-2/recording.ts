@@ -32,17 +32,17 @@ export interface Recording {
   readonly parts: readonly PicturePart[]
   /** The clients whose answer is not linearizable. */
   readonly wrongClients: readonly string[]
-  /** The frames of a step lead to the moment that its text describes. */
+  /** The changes of a step lead to the moment that its text describes. */
   readonly steps: readonly {
     readonly text: string
     /** The message whose fields the text speaks of. */
     readonly look?: Target
-    readonly frames: readonly Frame[]
+    readonly changes: readonly RecordedChange[]
   }[]
 }
 
-export interface Frame {
-  /** Only those that have changed since the frame before. */
+export interface RecordedChange {
+  /** Only those that differ from before. */
   readonly servers: Readonly<Record<string, RecordedServer>>
   readonly inFlight: readonly RecordedMessage[]
   readonly lost?: readonly RecordedMessage[]
@@ -81,24 +81,24 @@ export interface RecordedMessage extends Pick<RaftMessage, 'type' | 'from' | 'to
   readonly entries?: readonly RecordedEntry[]
 }
 
-/** A frame as the picture reads it. The core can't go on from its world. */
-export interface Scene {
+/** A change as the picture reads it. The core can't go on from its world. */
+export interface RecordedScene {
   readonly world: World
   /** The clients' requests and answers so far. */
   readonly recent: readonly RecordedStep[]
   readonly lost: readonly LostMessage[]
 }
 
-/** For each step, the scenes of its frames. */
-export function scenesOf({ servers, steps }: Recording): readonly (readonly Scene[])[] {
+/** For each step, the scenes of its changes. */
+export function scenesOf({ servers, steps }: Recording): readonly (readonly RecordedScene[])[] {
   const lines = [lineWith({ type: 'cluster', servers })]
   const blank = firstWorld({ lines }, defaultScenarioOptions)
   let world = blank
-  let recent: Scene['recent'] = []
-  return steps.map(({ frames }) =>
-    frames.map((frame) => {
+  let recent: RecordedScene['recent'] = []
+  return steps.map(({ changes }) =>
+    changes.map((change) => {
       const slots = Object.values(blank.servers).flatMap((slot) => {
-        const recorded = frame.servers[slot.id]
+        const recorded = change.servers[slot.id]
         if (recorded === undefined) return []
         const was = world.servers[slot.id] ?? slot
         const restarts = was.status === 'down' && recorded.role !== 'down'
@@ -110,11 +110,11 @@ export function scenesOf({ servers, steps }: Recording): readonly (readonly Scen
         count: world.count + 1,
         perMille: 0,
         servers: { ...world.servers, ...Object.fromEntries(slots) },
-        inFlight: frame.inFlight
+        inFlight: change.inFlight
           .map(recordedFlight)
           .reduce((all, flight) => set(all, flight.id, flight), emptyMap<InFlight>()),
       })
-      const { clients = [], lost = [] } = frame
+      const { clients = [], lost = [] } = change
       recent = recent.concat(clients.map((event) => clientStep(event, world)))
       const loss = { event: world.count, isRandom: true, isCutOff: false }
       return { world, recent, lost: lost.map((each) => ({ ...loss, flight: lostFlight(each) })) }

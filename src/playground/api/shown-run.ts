@@ -6,7 +6,7 @@
 // script acts on what it has read: it looks for the leader, and then crashes that server.
 import { weakMemoize } from '../../core/lib/memoize'
 import { pagePorts } from '../../runtime/cluster/page-ports'
-import { follow, shownRunStore, type Run, type Runs } from '../store/shown-run-store'
+import { follow, shownRunStore, type RunStores, type Runs } from '../store/shown-run-store'
 import { untilStarted } from '../store/until'
 import { createUntil, isAnyServerUp } from './until'
 import { createRaftApi, type RaftApi } from './window-raft'
@@ -14,13 +14,13 @@ import { createRaftApi, type RaftApi } from './window-raft'
 export interface ShownRun {
   readonly raft: RaftApi
   /** Calls the function with the run. It waits only for a sandbox that is being opened, so calls keep their order. */
-  readonly call: <T>(act: (run: Run) => Promise<T>) => Promise<T>
+  readonly call: <T>(act: (run: RunStores) => Promise<T>) => Promise<T>
 }
 
 /** `checkPage` throws on a page where `raft` must not be used. */
 export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun {
   const store = shownRunStore(runs)
-  const apiOf = weakMemoize(({ cluster, clusterStore }: Run) =>
+  const apiOf = weakMemoize(({ cluster, clusterStore }: RunStores) =>
     createRaftApi(cluster, clusterStore, pagePorts),
   )
   const shown = () => apiOf(store.getState())

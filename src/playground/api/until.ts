@@ -2,10 +2,10 @@ import { RequestError } from '../../core/lib/request-error'
 import { whyNoCommit } from '../../core/explain/why-no-commit'
 import { unknownName } from '../../core/lib/near-word'
 import type { PagePorts } from '../../runtime/cluster/page-ports'
-import type { Run } from '../store/shown-run-store'
+import type { RunStores } from '../store/shown-run-store'
 import { snapshotOf, type RaftState } from './snapshot'
 
-export function stateOf({ cluster, clusterStore }: Run): RaftState {
+export function stateOf({ cluster, clusterStore }: RunStores): RaftState {
   return snapshotOf(clusterStore.getState(), cluster.worldNow())
 }
 
@@ -21,7 +21,7 @@ export type Until = (
 
 /** `subscribe` calls its listener whenever the state of the shown run may have changed. */
 export function createUntil(
-  shown: () => Run,
+  shown: () => RunStores,
   subscribe: (look: () => void) => () => void,
   { after }: PagePorts,
 ): Until {
@@ -63,7 +63,7 @@ export function createUntil(
 }
 
 /** A hint on why the state was not reached. */
-function whyNot(run: Run): string {
+function whyNot(run: RunStores): string {
   const { mode } = stateOf(run)
   const { stop } = run.cluster.state()
   if (stop !== null) return ` Time is paused, because ${stop.sentence}.`

@@ -19,7 +19,7 @@ import { unknown, verdictOf } from './verdict'
 
 type ChaosPorts = Omit<PagePorts, 'after'>
 
-class Run {
+class ChaosDriver {
   readonly cluster: Debugger
   readonly settings: ChaosSettings
   readonly store: ChaosStore
@@ -78,7 +78,7 @@ export async function runChaos(
 ): Promise<ChaosResult> {
   const { report } = store.getState()
   if (report !== null && 'phase' in report) throw new RequestError('Chaos is already running.')
-  const run = new Run(cluster, settings, store, ports)
+  const run = new ChaosDriver(cluster, settings, store, ports)
   const image = run.world
   publish(run, {})
   const unsubscribe = cluster.subscribe((event) => {
@@ -123,7 +123,7 @@ function firstWorld({ seed, servers: count, options, rules }: ChaosSettings): Wo
   }
 }
 
-async function start(run: Run, image: World): Promise<void> {
+async function start(run: ChaosDriver, image: World): Promise<void> {
   const { cluster, settings, load } = run
   await cluster.load(image)
   const { live, own } = cluster.state()
@@ -137,7 +137,7 @@ async function start(run: Run, image: World): Promise<void> {
   await wait(run, recoveryMs, () => isOver(run) || load.workload.written() > 0)
 }
 
-async function injectFaults(run: Run): Promise<void> {
+async function injectFaults(run: ChaosDriver): Promise<void> {
   const { seed, faults: count } = run.settings
   const rest = (ms: number) => wait(run, ms, () => isOver(run))
   await rest(calmMs)
@@ -155,7 +155,7 @@ async function injectFaults(run: Run): Promise<void> {
 }
 
 /** Returns whether the cluster has recovered. One with a broken invariant is not waited for. */
-async function heal(run: Run): Promise<boolean> {
+async function heal(run: ChaosDriver): Promise<boolean> {
   const { load } = run
   const until = (isDone: () => boolean) => wait(run, recoveryMs, () => isBroken(run) || isDone())
   const isIdle = () => load.counts().pending === 0
@@ -176,7 +176,7 @@ function hasConverged({ servers, committed }: World): boolean {
   return Object.values(servers).every(({ server }) => server?.lastApplied === committed.index)
 }
 
-async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdict> {
+async function finalVerdict(run: ChaosDriver, hasRecovered: boolean): Promise<ChaosVerdict> {
   const {
     cluster,
     load: { workload },
@@ -197,14 +197,14 @@ async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdi
   return verdictOf({ audit, answers, wrongAppend, written, faults: faults.length, hasRecovered })
 }
 
-async function restoreSpeed(run: Run): Promise<void> {
+async function restoreSpeed(run: ChaosDriver): Promise<void> {
   const { cluster, speed } = run
   run.speed = null
   if (speed !== null) await cluster.requestLive({ type: 'setSpeed', speed })
 }
 
 /** Sends requests while the clients go on. */
-async function send(run: Run, requests: readonly Request[]): Promise<void> {
+async function send(run: ChaosDriver, requests: readonly Request[]): Promise<void> {
   await wait(run, 0, () => true)
   let isDone = false
   const all = Promise.allSettled(requests.map((request) => run.cluster.requestLive(request)))
@@ -221,7 +221,7 @@ async function send(run: Run, requests: readonly Request[]): Promise<void> {
  * Keeps the clients going for some world time, or until something is done. It sends nothing and doesn't return while
  * time is paused or the past is shown, where a request would fork the run.
  */
-async function wait(run: Run, ms: number, isDone: () => boolean): Promise<void> {
+async function wait(run: ChaosDriver, ms: number, isDone: () => boolean): Promise<void> {
   const { cluster } = run
   for (const deadline = run.now + ms * 1000; ; await run.ports.tick()) {
     checkLive(run)
@@ -238,22 +238,22 @@ async function wait(run: Run, ms: number, isDone: () => boolean): Promise<void> 
 
 const left = 'The run was left before it could be checked.'
 
-function checkLive({ cluster, progress }: Run): void {
+function checkLive({ cluster, progress }: ChaosDriver): void {
   const { live, isClosed = false } = cluster.state()
   if (live !== progress.branch || isClosed) throw new RequestError(left)
 }
 
-function isOver(run: Run): boolean {
+function isOver(run: ChaosDriver): boolean {
   return run.isStopped || isBroken(run)
 }
 
-function isBroken({ cluster, progress }: Run): boolean {
+function isBroken({ cluster, progress }: ChaosDriver): boolean {
   return cluster
     .state()
     .branches.some(({ id, violations }) => id === progress.branch && violations.length > 0)
 }
 
-function measure(run: Run): void {
+function measure(run: ChaosDriver): void {
   const { now, load, meter, progress } = run
   const latencyMs = load.takeLatency()
   meter.addLatency(now / 1000, latencyMs)
@@ -271,7 +271,7 @@ function measure(run: Run): void {
 }
 
 /** Slows time down if the page can't keep up. Otherwise the picture, and the leader that faults aim at, would be old. */
-async function throttle(run: Run): Promise<void> {
+async function throttle(run: ChaosDriver): Promise<void> {
   if (run.isBehind) {
     const current = Math.min(run.speedLimit, run.world.perMille / 1000)
     const speed = [0.5, 0.2, 0.1].find((each) => each < current)
@@ -285,7 +285,7 @@ async function throttle(run: Run): Promise<void> {
   }
 }
 
-function publish(run: Run, change: Partial<ChaosProgress>): void {
+function publish(run: ChaosDriver, change: Partial<ChaosProgress>): void {
   run.progress = { ...run.progress, ...change }
   run.store.setState({ report: run.progress })
 }

@@ -1,4 +1,4 @@
-/** A prepared run that answers one question. The file `NAME.raft` has its moves, and a `say` line for each frame of its talk. */
+/** A prepared run that answers one question. The file `NAME.raft` has its moves, and a `say` line for each slide of its talk. */
 export interface Demo {
   readonly name: string
   readonly title: string

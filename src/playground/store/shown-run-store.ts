@@ -3,12 +3,12 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Stores } from './new-branch'
 
 /** The sandbox, or the run of a demo, a lesson or a link. */
-export type Run = Pick<Stores, 'cluster' | 'clusterStore'>
+export type RunStores = Pick<Stores, 'cluster' | 'clusterStore'>
 
 /** The runs of a tab. */
 export interface Runs {
   /** The run that is on the screen. On a page without one, and on the first page, that is the sandbox. */
-  onScreen(): Run
+  onScreen(): RunStores
   /** Whether the first page is shown. Its run is only for the visitor to look at. */
   isFirstPage(): boolean
   /** Calls the listener when that may have changed, and when the sandbox has been reopened. */
@@ -21,8 +21,8 @@ export interface Runs {
   resuming(): Promise<void> | null
 }
 
-export function shownRunStore(runs: Runs): StoreApi<Run> {
-  const store = createStore<Run>(() => runs.onScreen())
+export function shownRunStore(runs: Runs): StoreApi<RunStores> {
+  const store = createStore<RunStores>(() => runs.onScreen())
   runs.subscribe(() => {
     // The servers that start from their disks meanwhile are about to be replaced.
     if (runs.reopening() === null) store.setState(runs.onScreen(), true)
@@ -31,7 +31,10 @@ export function shownRunStore(runs: Runs): StoreApi<Run> {
 }
 
 /** Subscribes to the shown run, and to each one that takes its place. Returns a function that unsubscribes. */
-export function follow(store: StoreApi<Run>, subscribe: (run: Run) => () => void): () => void {
+export function follow(
+  store: StoreApi<RunStores>,
+  subscribe: (run: RunStores) => () => void,
+): () => void {
   let unsubscribe = subscribe(store.getState())
   const stopFollowing = store.subscribe((run) => {
     unsubscribe()

@@ -9,11 +9,11 @@ import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
 import { canGoLive } from './playback/live'
 import { playbacks, type Playback } from './playback/playbacks'
-import { shownOf, type Shown } from './playback/use-shown'
+import { shownOf, type ShownEvent } from './playback/use-shown'
 import type { ToolSubject } from './tool-actions'
 
 /** The state that the actions on time depend on. */
-export interface TimeSubject extends Shown {
+export interface TimeSubject extends ShownEvent {
   /** Whether the cluster runs in the present, or the recording in the past. */
   readonly isPlaying: boolean
   /** The speed of the current or the next play. */

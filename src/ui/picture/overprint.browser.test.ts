@@ -16,8 +16,8 @@ const sizes: readonly Size[] = [
 
 const five = 'cluster S1 S2 S3 S4 S5'
 
-/** Scenarios that end in a crowded frame, each with words that its rows show. */
-const frames = [
+/** Scenarios that end in a crowded picture, each with words that its rows show. */
+const pictures = [
   { lines: `${five}; timeout S1; timeout S3; deliver RV S1>S2; deliver RV S3>S4`, words: 'voted' },
   {
     lines: `${five}; timeout S1; settle; put A x=1 @S1; settle; part S1,S2|S3,S4,S5; put B basket=twelve_red_apples @S1; put C y=2 @S1; settle; timeout S3; settle; put D x=3 @S3`,
@@ -28,7 +28,7 @@ const frames = [
 describe.each(sizes)('nothing overprints and no row’s words are cut off, at %i×%i,', (...size) => {
   it('in a split vote and in a partition', async () => {
     const site = await openSite('#/sandbox', { size })
-    for (const { lines, words } of frames) {
+    for (const { lines, words } of pictures) {
       await play(site, lines)
       await shows('[aria-label=Logs]', words)
       await expect.poll(flaws).toEqual([])

@@ -16,10 +16,10 @@ export type TraceFilter = 'proof' | 'withoutHeartbeats' | 'all'
 /** How many steps to each side of the centre get a point. */
 const reach = 200
 
-type Place = Pick<Cursor, 'run' | 'timeline' | 'current' | 'scale'>
+type TraceMoment = Pick<Cursor, 'run' | 'timeline' | 'current' | 'scale'>
 
 /** The part of a trace around an event, for the space-time diagram. The current steps are shown with every filter. */
-export function traceDiagram(place: Place, filter: TraceFilter, centre: number): Diagram {
+export function traceDiagram(place: TraceMoment, filter: TraceFilter, centre: number): Diagram {
   const { run, timeline, current } = place
   const picked = current.map(({ message }) => message)
   const servers = new Set<string | null>(run.servers)
@@ -86,7 +86,7 @@ function isHeartbeat({ content, request }: TraceMessage): boolean {
 
 function pointOf(
   step: TraceStep,
-  { current, scale }: Place,
+  { current, scale }: TraceMoment,
   servers: ReadonlySet<string | null>,
 ): Point {
   const { event, type, message, mark, note } = step

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { edited } from '../exercise-rafts'
 import type { Program } from '../protocol'
-import type { Run } from '../search/run'
+import type { WorkshopRun } from '../search/run'
 import { correctRaft } from '../stages'
 import { compile } from '../testing/run-code'
 import { raftWith, ruleSets } from './testing/changed-rafts'
@@ -22,7 +22,7 @@ const led = 'cluster S1 S2 S3; timeout S1; settle'
 
 /** For each change, the run in which it is most dangerous. */
 // prettier-ignore
-const runs: Readonly<Record<string, (program: Program) => Run>> = {
+const runs: Readonly<Record<string, (program: Program) => WorkshopRun>> = {
   'two-saves': crashBetweenSaves,
   'what-if-term-first': crashBetweenSaves,
   'what-if-send-first': crashWhileSending,
@@ -75,7 +75,7 @@ it('lines that our Raft doesn’t have are refused', () => {
   expect(() => patched(correctRaft, ['  votedFor = me', '- save()'])).toThrow('0 times')
 })
 
-function firstBrokenIn({ steps }: Run): readonly string[] {
+function firstBrokenIn({ steps }: WorkshopRun): readonly string[] {
   if (brokenIn({ steps }).length === 0) return []
   for (let length = 1; ; length++) {
     const broken = brokenIn({ steps: steps.slice(0, length) })
@@ -103,13 +103,13 @@ function patched(source: string, diff: readonly string[]): string {
   return edited(code, [whole, kept.join('\n').replaceAll('…', () => omitted.shift() ?? '')])
 }
 
-function play(program: Program, lines: string): Run {
+function play(program: Program, lines: string): WorkshopRun {
   const text = `${lines}; say "The end."`.replaceAll('; ', '\n')
   return new StoryRun(program, readLesson({ name: 'run', text }).scenario).run
 }
 
 /** S3 has elected S1. It crashes after its first save for term 2, and then gets S5's request of term 1. */
-function crashBetweenSaves(program: Program): Run {
+function crashBetweenSaves(program: Program): WorkshopRun {
   const run = play(
     program,
     'cluster S1 S2 S3 S4 S5; timeout S1 S5; deliver RV S1>S2,S3; deliver RV S5>S4; deliver RVR; timeout S2',
@@ -128,7 +128,7 @@ function crashBetweenSaves(program: Program): Run {
 }
 
 /** S1 crashes after two calls of send or persist, and its new entry reaches S2. */
-function crashWhileSending(program: Program): Run {
+function crashWhileSending(program: Program): WorkshopRun {
   const run = play(program, led)
   run.perform({
     ...nextMove(run),
@@ -149,6 +149,6 @@ function crashWhileSending(program: Program): Run {
   return run
 }
 
-function nextMove({ moves, now }: Run): { id: number; at: number } {
+function nextMove({ moves, now }: WorkshopRun): { id: number; at: number } {
   return { id: (moves.at(-1)?.id ?? 0) + 1, at: now }
 }

@@ -1,6 +1,6 @@
 import type { Stage } from '../protocol'
 import type { Coverage } from '../reports'
-import type { Run } from '../search/run'
+import type { WorkshopRun } from '../search/run'
 import { firstDifference } from '../server/learner-values'
 import { isYes, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
 import { matchesLog, type Step } from '../server/step'
@@ -86,7 +86,10 @@ export function emptyCoverage(stage: Stage): Coverage {
   }
 }
 
-export function addCoverage(coverage: Coverage, { steps, moves, sent, ids, stage }: Run): void {
+export function addCoverage(
+  coverage: Coverage,
+  { steps, moves, sent, ids, stage }: WorkshopRun,
+): void {
   const delivered = new Set<number>()
   const past: Past = { leaderTerm: 0, restoredVotes: new Map() }
   const reached = new Set<string>()

@@ -2,7 +2,7 @@ import { isMoreUpToDate } from '../../../core/lib/log-order'
 import { lastPosition } from '../checks/election-checks'
 import type { Clue } from '../checks/finding'
 import type { MissedGoal } from '../search/calm'
-import type { Run } from '../search/run'
+import type { WorkshopRun } from '../search/run'
 import type { State } from '../server/learner-values'
 import { isRaftMessage, lastIndexOf, type MessageOf, type RaftMessage } from '../server/messages'
 import { matchesLog, saysYes, type Step } from '../server/step'
@@ -19,7 +19,7 @@ export interface Omission {
  * Explains why a run is stuck. It is called only after the run has failed, so it can't fail a run. A correct server may
  * put off or skip many steps, so a duty counts only if the missed goal needs it, and if it is left undone to the end.
  */
-export function findOmission(run: Run, missed: MissedGoal): Omission | null {
+export function findOmission(run: WorkshopRun, missed: MissedGoal): Omission | null {
   // For each connected server, its steps since it last started.
   const histories = missed.connected.map((id) => {
     const steps = run.steps.filter(({ move }) => move.server === id)
@@ -59,7 +59,10 @@ export function needlessRefusalIn(step: Step): Omission | null {
 }
 
 /** The step at which the leader applies the read of the calm, or else the one at which it gets it. */
-function findUnansweredRead({ steps, answers }: Run, { command }: MissedGoal): Omission | null {
+function findUnansweredRead(
+  { steps, answers }: WorkshopRun,
+  { command }: MissedGoal,
+): Omission | null {
   const asked = steps.find(({ call }) => call?.type === 'read' && call.id > (command ?? 0))
   if (asked === undefined) return null
   const { id, server } = asked.move
@@ -74,7 +77,7 @@ function findUnansweredRead({ steps, answers }: Run, { command }: MissedGoal): O
 }
 
 /** The types of the pre-votes and the learner's own messages that have had an effect which can be seen. */
-export function heededTypes({ steps }: Run): ReadonlySet<string> {
+export function heededTypes({ steps }: WorkshopRun): ReadonlySet<string> {
   const heeded = new Set<string>()
   for (const { received, effects, before, after } of steps) {
     if (received === null || isRaftMessage(received.message) || heeded.has(received.name)) continue
@@ -85,7 +88,7 @@ export function heededTypes({ steps }: Run): ReadonlySet<string> {
 }
 
 interface Context {
-  readonly run: Run
+  readonly run: WorkshopRun
   readonly missed: MissedGoal
   readonly heeded: ReadonlySet<string>
 }

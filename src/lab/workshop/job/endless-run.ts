@@ -2,7 +2,7 @@ import { listed } from '../../../core/explain/words'
 import { accuse, type Finding } from '../checks/finding'
 import { limits } from '../limits'
 import type { MissedGoal } from '../search/calm'
-import type { Run } from '../search/run'
+import type { WorkshopRun } from '../search/run'
 import type { Result } from '../search/schedule'
 import type { Envelope, Step } from '../server/step'
 import { isRaftMessage } from '../server/messages'
@@ -43,7 +43,7 @@ export function explainEndlessRun({ run, missedGoal, schedule }: Result): Findin
   }
 }
 
-function findLapse(run: Run, missedGoal: MissedGoal): Omission | null {
+function findLapse(run: WorkshopRun, missedGoal: MissedGoal): Omission | null {
   const omission =
     findOmission(run, missedGoal) ?? findRefusedPreVote(run, missedGoal) ?? findIgnoredType(run)
   return omission && { ...omission, clue: { ...omission.clue, isOmission: true } }
@@ -51,7 +51,7 @@ function findLapse(run: Run, missedGoal: MissedGoal): Omission | null {
 
 /** The first refusal of a pre-vote in a calm in which none is granted. */
 function findRefusedPreVote(
-  { steps }: Run,
+  { steps }: WorkshopRun,
   { goal, from, connected }: MissedGoal,
 ): Omission | null {
   const replyIn = ({ effects }: Step, answer: boolean) =>
@@ -70,7 +70,7 @@ function findRefusedPreVote(
 }
 
 /** A pre-vote or a message of the learner's own type, if none of its kind ever has an effect that can be seen. */
-function findIgnoredType(run: Run): Omission | null {
+function findIgnoredType(run: WorkshopRun): Omission | null {
   const heeded = heededTypes(run)
   const step = run.steps.find(
     ({ received }) =>
@@ -82,7 +82,7 @@ function findIgnoredType(run: Run): Omission | null {
 }
 
 /** A timer in seconds, or one that is far too short. */
-function findShortTimer({ steps, isFlooded }: Run): Omission | null {
+function findShortTimer({ steps, isFlooded }: WorkshopRun): Omission | null {
   const shortTimer = ({ effects }: Step, name: string) =>
     effects
       .filter((each) => each.type === 'timer')
@@ -103,7 +103,7 @@ function findShortTimer({ steps, isFlooded }: Run): Omission | null {
 }
 
 /** A reply after which the same request is sent again, if that goes on to the end of the run. */
-function findEcho({ steps }: Run): Omission | null {
+function findEcho({ steps }: WorkshopRun): Omission | null {
   const echoIn = ({ effects, received }: Step) =>
     effects.find(
       (each) =>

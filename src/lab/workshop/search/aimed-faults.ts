@@ -4,7 +4,7 @@ import type { Server } from '../server/server'
 import type { Envelope } from '../server/step'
 import { isRaftMessage } from '../server/messages'
 import { timeScaleOf } from './random-faults'
-import type { Run } from './run'
+import type { WorkshopRun } from './run'
 import { maxCallsBeforeCrash, type Network, Scheduler } from './scheduler'
 
 /** The numbers of the aimed faults. A seed picks one value from each list. */
@@ -40,14 +40,14 @@ const aim = {
 } as const
 
 /** Aims at the moments in which Rafts go wrong: a leader is cut off and fed, another is elected, and old messages arrive. */
-export function playAimedFaults(run: Run, dice: Dice): void {
+export function playAimedFaults(run: WorkshopRun, dice: Dice): void {
   const faults = new AimedFaults(run, dice)
   for (let left = dice.pick(aim.rounds); left > 0 && !run.isOver && !run.isCongested; left--)
     faults.playRound()
 }
 
 class AimedFaults implements Network {
-  private readonly run: Run
+  private readonly run: WorkshopRun
   private readonly dice: Dice
   private readonly scheduler: Scheduler
   private readonly timeScale: number
@@ -60,7 +60,7 @@ class AimedFaults implements Network {
   /** How many of the run's steps have had their chance of a reaction. */
   private seenSteps = 0
 
-  constructor(run: Run, dice: Dice) {
+  constructor(run: WorkshopRun, dice: Dice) {
     this.run = run
     this.dice = dice
     this.scheduler = new Scheduler(run, this)

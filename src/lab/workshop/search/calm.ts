@@ -1,6 +1,6 @@
 import { firstStageWith } from '../protocol'
 import type { Server } from '../server/server'
-import type { Run } from './run'
+import type { WorkshopRun } from './run'
 import { Scheduler } from './scheduler'
 
 /** The goal that the cluster did not reach in the calm, and the server that fell short of it. */
@@ -46,7 +46,7 @@ type Shortfall = Pick<MissedGoal, 'goal' | 'server'>
  * Runs without lost or late messages until the goals are reached: all connected servers follow one leader for a while,
  * and a new write and then a read get through. Returns the goal that was missed, or null.
  */
-export function playCalm(run: Run, calm: 'all' | 'majority'): MissedGoal | null {
+export function playCalm(run: WorkshopRun, calm: 'all' | 'majority'): MissedGoal | null {
   const servers = calm === 'all' ? run.servers : run.servers.slice(0, run.facts.majority)
   const connected = servers.map(({ id }) => id)
   const scheduler = new Scheduler(run, {
@@ -84,7 +84,7 @@ function isFollowerIn({ state }: Server, term: number): boolean {
 }
 
 function sendCommands(
-  run: Run,
+  run: WorkshopRun,
   scheduler: Scheduler,
   leadership: Leadership,
   connected: readonly Server[],
@@ -99,16 +99,16 @@ function sendCommands(
     leadership.read = scheduler.act(leader.id, { type: 'command', operation: 'read' })
 }
 
-function isAnswered(run: Run, id: number | null): boolean {
+function isAnswered(run: WorkshopRun, id: number | null): boolean {
   return id !== null && run.answers.get(id) === 'answered'
 }
 
-function steadyMs(run: Run): number {
+function steadyMs(run: WorkshopRun): number {
   const { timeouts, minMs, maxMs } = calmLimits.steady
   return Math.min(maxMs, Math.max(minMs, timeouts * run.longestTimer))
 }
 
-function patienceMs(run: Run, messagesInCalm: number, entries: number): number {
+function patienceMs(run: WorkshopRun, messagesInCalm: number, entries: number): number {
   const { timeouts, minMs } = calmLimits.patience
   if (messagesInCalm > calmLimits.manyMessages) return minMs
   const forRepair = Math.max(0, entries - calmLimits.usualEntries) * run.longestTimer
@@ -117,7 +117,7 @@ function patienceMs(run: Run, messagesInCalm: number, entries: number): number {
 
 /** The first goal that the leader's command has not reached yet. */
 function commandShortfall(
-  run: Run,
+  run: WorkshopRun,
   { leader, command, read }: Leadership,
   connected: readonly Server[],
 ): Shortfall | null {

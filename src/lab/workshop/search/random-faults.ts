@@ -1,7 +1,7 @@
 import type { Dice } from '../../../core/lib/dice'
 import { firstStageWith } from '../protocol'
 import type { Server } from '../server/server'
-import type { Run } from './run'
+import type { WorkshopRun } from './run'
 import { maxCallsBeforeCrash, type Network, Scheduler } from './scheduler'
 
 /**
@@ -48,7 +48,7 @@ const faults = {
 } as const
 
 /** The rates of one seed, in percent. */
-function drawRates({ stage }: Run, dice: Dice) {
+function drawRates({ stage }: WorkshopRun, dice: Dice) {
   return {
     loss: dice.pick(faults.lossPercents),
     duplicate: dice.pick(faults.duplicatePercents),
@@ -61,11 +61,11 @@ function drawRates({ stage }: Run, dice: Dice) {
 }
 
 /** A Raft with slower timers gets more time, so that it has as many elections. */
-export function timeScaleOf({ longestTimer }: Run): number {
+export function timeScaleOf({ longestTimer }: WorkshopRun): number {
   return Math.min(faults.maxTimeScale, Math.max(1, longestTimer / faults.usualTimeoutMs))
 }
 
-export function playRandomFaults(run: Run, dice: Dice): void {
+export function playRandomFaults(run: WorkshopRun, dice: Dice): void {
   const { ids, servers } = run
   const rates = drawRates(run, dice)
   const timeScale = timeScaleOf(run)

@@ -36,7 +36,7 @@ const maxErrorLength = 300
 const moveSeedFactor = 0x2c1b3c6d
 
 /** The learner's servers, from their start to the first failure. It knows no schedule, and performs any move that is possible. */
-export class Run implements Host {
+export class WorkshopRun implements Host {
   readonly program: Program
   readonly stage: Stage
   readonly ids: readonly string[]

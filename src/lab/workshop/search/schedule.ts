@@ -5,11 +5,11 @@ import type { Schedule } from '../reports'
 import { playAimedFaults } from './aimed-faults'
 import { type MissedGoal, playCalm } from './calm'
 import { playRandomFaults } from './random-faults'
-import { Run, type Setting } from './run'
+import { WorkshopRun, type Setting } from './run'
 import { deliveryOf } from './scheduler'
 
 export interface Result {
-  readonly run: Run
+  readonly run: WorkshopRun
   /** The name of the violated rule or of the missed goal. Two runs fail in the same way if it is equal. Null for a pass. */
   readonly failure: string | null
   /** Each of these two is null unless it is the failure. */
@@ -26,7 +26,7 @@ const randomSeeds = { first: 100, oneIn: 4 } as const
 /** Plays the faults that a seed draws, and then a calm: a time without faults, in which the cluster must make progress. */
 export function runSeed(setting: Setting, seed: number): Result {
   const dice = createDice(seed, 'schedule')
-  const run = new Run(setting, seed, dice.pick(clusterSizes))
+  const run = new WorkshopRun(setting, seed, dice.pick(clusterSizes))
   const calm = dice.pick(['all', 'majority'] as const)
   if (seed <= randomSeeds.first || seed % randomSeeds.oneIn === 0) playRandomFaults(run, dice)
   else playAimedFaults(run, dice)
@@ -48,12 +48,12 @@ function tryDoubt(setting: Setting, { run, schedule }: Result): Result | null {
 }
 
 export function replay(setting: Setting, { seed, servers, moves, calm }: Schedule): Result {
-  const run = new Run(setting, seed, servers)
+  const run = new WorkshopRun(setting, seed, servers)
   for (const move of moves) run.perform(move)
   return finish(run, seed, calm)
 }
 
-function finish(run: Run, seed: number, calm: Schedule['calm']): Result {
+function finish(run: WorkshopRun, seed: number, calm: Schedule['calm']): Result {
   const movesBeforeCalm = [...run.moves]
   const missedGoal = calm === null ? null : playCalm(run, calm)
   const mistake = run.mistake ?? findWrongRead(run.steps)

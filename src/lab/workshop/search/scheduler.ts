@@ -1,5 +1,5 @@
 import type { Action, ScheduleMove } from '../reports'
-import type { Run } from './run'
+import type { WorkshopRun } from './run'
 import type { Envelope } from '../server/step'
 
 /** A crash inside a handler comes after at most this many calls of `send`, `persist` and `apply`. */
@@ -29,7 +29,7 @@ interface Timeout {
 /** Continues a run: it delivers messages and fires timers in the order of their times. */
 export class Scheduler {
   now: number
-  private readonly run: Run
+  private readonly run: WorkshopRun
   private readonly network: Network
   /** Sorted so that the next message to arrive is the last item. */
   private readonly inFlight: { readonly at: number; readonly envelope: Envelope }[] = []
@@ -37,7 +37,7 @@ export class Scheduler {
   private posted: number
   private lastMoveId: number
 
-  constructor(run: Run, network: Network) {
+  constructor(run: WorkshopRun, network: Network) {
     const { at = 0, id = 0 } = run.steps.at(-1)?.move ?? {}
     this.run = run
     this.network = network

@@ -6,7 +6,7 @@ import { firstStageWith } from '../protocol'
 import type { Schedule } from '../reports'
 import { playAimedFaults } from './aimed-faults'
 import { playRandomFaults } from './random-faults'
-import type { Run, Setting } from './run'
+import type { WorkshopRun, Setting } from './run'
 import { replay, type Result } from './schedule'
 import { maxCallsBeforeCrash } from './scheduler'
 import { shrink } from './shrink'
@@ -29,7 +29,7 @@ const finalRules: readonly RuleName[] = [
 ]
 
 /** What a run's mistake has cost, if the run has gone on after it. */
-export function harmIn({ steps, ids, stage, mistake }: Run): Incident | null {
+export function harmIn({ steps, ids, stage, mistake }: WorkshopRun): Incident | null {
   if (mistake === null || finalRules.includes(mistake.rule)) return null
   const harm = findHarm(steps, ids, stage)
   return harm !== null && harm.step.index >= mistake.step.index ? harm : null

@@ -36,7 +36,7 @@ export interface CounterfactualStep extends RecordedStep {
 }
 
 /** The run so far. `writesBegan` has the time at which each server's latest write began. `spared` are the messages whose drop is left out. */
-interface Run {
+interface Rerun {
   world: World
   readonly writesBegan: Map<Peer, Micros>
   readonly spared: MessageId[]
@@ -57,7 +57,7 @@ export function* runWithout(
   end: Micros,
   onSkip: (step: ReplayedStep, why: string, request?: Request) => void = () => {},
 ): Generator<CounterfactualStep, void> {
-  const run: Run = { world: before, writesBegan: new Map(), spared: [] }
+  const run: Rerun = { world: before, writesBegan: new Map(), spared: [] }
   let real = before
   for (const step of steps) {
     const { record, applied, event } = step
@@ -91,7 +91,7 @@ export function* runWithout(
 
 /** Lets all happen that is due until a time, except what the real run has too and is due by `sharedUntil`. */
 function* ownEvents(
-  run: Run,
+  run: Rerun,
   real: World,
   until: Micros,
   sharedUntil: number,
@@ -119,7 +119,7 @@ function* ownEvents(
   }
 }
 
-function add(run: Run, record: WorldRecord): RecordedStep {
+function add(run: Rerun, record: WorldRecord): RecordedStep {
   const step = recordedStep(run.world, record)
   const { world } = step.applied
   const serialIn = ({ servers }: World, id: ServerId) => servers[id]?.server?.writing?.serial
@@ -130,7 +130,7 @@ function add(run: Run, record: WorldRecord): RecordedStep {
 }
 
 /** A message whose drop is left out stays in flight. It still uses up a “Drop the next message”, so that no other one is lost instead. */
-function* spareMessage(run: Run, omitted: readonly WorldRecord[]): Generator<RecordedStep, void> {
+function* spareMessage(run: Rerun, omitted: readonly WorldRecord[]): Generator<RecordedStep, void> {
   for (const record of omitted) {
     if (record.type !== 'discard') continue
     run.spared.push(record.message)
@@ -140,7 +140,7 @@ function* spareMessage(run: Run, omitted: readonly WorldRecord[]): Generator<Rec
 }
 
 /** If the user delivers messages before they are due, a message that is not dropped arrives early too. */
-function* sparedEvents(run: Run, step: ReplayedStep, at: Micros): Generator<RecordedStep, void> {
+function* sparedEvents(run: Rerun, step: ReplayedStep, at: Micros): Generator<RecordedStep, void> {
   if (step.record.type === 'discard' || !step.applied.taken.some(({ due }) => due > at)) return
   for (const id of run.spared.splice(0)) {
     const flying = get(run.world.inFlight, id)
@@ -161,7 +161,7 @@ function conditionOf({ servers, disk }: World, peer: Peer): string {
 }
 
 /** A server does nothing until its disk has written. */
-function dueOf({ world, writesBegan }: Run, { peer, at }: NextEvent): number {
+function dueOf({ world, writesBegan }: Rerun, { peer, at }: NextEvent): number {
   const slot = isServer(peer) ? world.servers[peer] : undefined
   if (slot?.server?.writing == null) return at
   if (world.disk === 'hand') return Infinity

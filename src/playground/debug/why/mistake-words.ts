@@ -76,7 +76,7 @@ const unseenLapse: Lapse = ['goes on without a safety rule', '', 'kept the rule 
 type Decided = <Type extends ServerDecision['type']>(type: Type) => DecisionOf<Type> | undefined
 
 /** The event of a mistake, as its server has seen it. */
-interface Scene {
+interface MistakeEvent {
   readonly mistake: Mistake
   readonly step: RecordedStep
   /** The server before the event. */
@@ -90,7 +90,7 @@ interface Scene {
   readonly got: <Type extends Message['type']>(type: Type) => MessageOf<Type> | undefined
 }
 
-function sceneOf(mistake: Mistake, before: World, step: RecordedStep): Scene | undefined {
+function sceneOf(mistake: Mistake, before: World, step: RecordedStep): MistakeEvent | undefined {
   if (mistake.rule === null || !('server' in step.record)) return undefined
   const was = before.servers[step.record.server]
   const raft = step.applied.world.servers[step.record.server]?.server?.raft
@@ -122,7 +122,7 @@ function firstOf<Item extends { readonly type: string }, Type extends Item['type
 }
 
 /** Each gives undefined if the event lacks the decision that its rule is about. */
-type Lapses = Record<RuleName, ((scene: Scene) => Lapse | undefined) | null>
+type Lapses = Record<RuleName, ((scene: MistakeEvent) => Lapse | undefined) | null>
 
 const elections = {
   oneVotePerTerm({ would, raft }) {
@@ -257,7 +257,7 @@ const replication = {
 } satisfies Partial<Lapses>
 
 function commitLapse(
-  { did, raft }: Scene,
+  { did, raft }: MistakeEvent,
   wordsOf: (commit: DecisionOf<'committed'>) => readonly [flaw: string, duty: string],
 ): Lapse | undefined {
   const commit = did('committed')
@@ -336,7 +336,7 @@ const snapshots = {
     ),
 } satisfies Partial<Lapses>
 
-function installLapse({ did }: Scene, flaw: string, duty: string): Lapse | undefined {
+function installLapse({ did }: MistakeEvent, flaw: string, duty: string): Lapse | undefined {
   const install = did('snapshotInstalled')
   return install && [`installs ${install.from}’s snapshot`, flaw, duty]
 }
@@ -389,7 +389,7 @@ const reads = {
   ],
 } satisfies Partial<Lapses>
 
-function newerLeader({ step, raft }: Scene): string {
+function newerLeader({ step, raft }: MistakeEvent): string {
   const leader = leadersOf(step.applied.world).find(
     (each) => currentTermOf(each) > raft.currentTerm,
   )

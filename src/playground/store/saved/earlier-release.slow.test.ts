@@ -15,7 +15,7 @@ import { branchOf, openSavedTab, type SavedTab } from '../../testing/saved-tab'
 import { stubBrowser } from '../../testing/stub-browser'
 import { openSaved } from './open-saved'
 
-interface Place {
+interface StoredPage {
   readonly branch: string
   readonly event: number
   readonly hash: string
@@ -24,9 +24,13 @@ interface Place {
 /** What the release 4637d8b6 showed, and what it stored when its page ended. */
 interface Case {
   readonly historyState: object
-  readonly shown: Place & { readonly mode: string; readonly own: string; readonly live: string }
+  readonly shown: StoredPage & {
+    readonly mode: string
+    readonly own: string
+    readonly live: string
+  }
   /** The last events of its branches, by name. */
-  readonly ends?: Readonly<Record<string, Place>>
+  readonly ends?: Readonly<Record<string, StoredPage>>
   readonly storage: string
 }
 
@@ -68,7 +72,7 @@ async function openOn(stored: Stored, historyState: object): Promise<SavedTab> {
   return openSavedTab(openDebugger(openSimulatedCluster({ ...plainHeader, run: 'new' })), 'main')
 }
 
-async function expectWhole(cluster: Debugger, { branch, event, hash }: Place): Promise<void> {
+async function expectWhole(cluster: Debugger, { branch, event, hash }: StoredPage): Promise<void> {
   expect(branchOf(cluster, branch)).toMatchObject({ earliest: 0, divergence: null })
   expect(hashText(worldHash(await cluster.worldAt(event, branch)))).toBe(hash)
 }

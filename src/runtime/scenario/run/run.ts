@@ -121,7 +121,7 @@ export function startScenario(
   cluster: Cluster,
   showEvent: ShowEvent = (_, world) => cluster.load(world),
 ): RunningScenario {
-  const run: Run = {
+  const run: ScenarioProgress = {
     scenario,
     cluster,
     showEvent,
@@ -148,7 +148,7 @@ export function startScenario(
 }
 
 /** A scenario, the cluster that it runs on, and how far it has come. */
-interface Run {
+interface ScenarioProgress {
   readonly scenario: Scenario
   readonly cluster: Cluster
   readonly showEvent: ShowEvent
@@ -171,7 +171,7 @@ interface Run {
 
 const otherRun = 'Another run has begun meanwhile.'
 
-function onClusterEvent(run: Run, event: ClusterEvent): void {
+function onClusterEvent(run: ScenarioProgress, event: ClusterEvent): void {
   if (run.isInRecording) return
   if (event.type === 'world') {
     run.world = event.world
@@ -186,7 +186,7 @@ function onClusterEvent(run: Run, event: ClusterEvent): void {
   }
 }
 
-async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
+async function take(run: ScenarioProgress, line: ScenarioLine): Promise<TakenLine> {
   run.steps = []
   let failures: readonly ScenarioError[]
   let isEnd = false
@@ -203,7 +203,11 @@ async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
   return { transcript: transcriptOf(line, run.steps), steps: run.steps, failures, isEnd }
 }
 
-async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Promise<void> {
+async function carryOut(
+  run: ScenarioProgress,
+  statement: Statement,
+  line: ScenarioLine,
+): Promise<void> {
   if (statement.type === 'opt') return setOptions(run, statement.settings)
   if (isDeclaration(statement)) return
   if (statement.type === 'event') return goToEvent(run, line, statement.event)
@@ -243,7 +247,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
 }
 
 /** Loads the declared world before the first line that does something. */
-async function begin(run: Run): Promise<void> {
+async function begin(run: ScenarioProgress): Promise<void> {
   if (run.observer !== null) return
   const misfit = optionsConflict(run.options.options)
   if (misfit !== null) throw new RequestError(misfit)
@@ -253,7 +257,7 @@ async function begin(run: Run): Promise<void> {
 }
 
 /** The recording's events are folded, and no server takes part in them. */
-async function goToEvent(run: Run, line: ScenarioLine, event: number): Promise<void> {
+async function goToEvent(run: ScenarioProgress, line: ScenarioLine, event: number): Promise<void> {
   // Most scenarios have no recording, and need no code to read one.
   const { recordingWith, replayTo } = await import('./recording')
   const recording = await recordingWith(run.scenario, line.number, event)
@@ -274,13 +278,13 @@ async function goToEvent(run: Run, line: ScenarioLine, event: number): Promise<v
 }
 
 /** Lets the servers continue from the event that the scenario is at. */
-async function leaveRecording(run: Run): Promise<void> {
+async function leaveRecording(run: ScenarioProgress): Promise<void> {
   if (!run.isInRecording) return
   run.isInRecording = false
   await load(run, now(run))
 }
 
-async function load(run: Run, image: World): Promise<void> {
+async function load(run: ScenarioProgress, image: World): Promise<void> {
   run.isLoading = run.isLeaving = true
   try {
     await run.cluster.load(image)
@@ -289,7 +293,10 @@ async function load(run: Run, image: World): Promise<void> {
   }
 }
 
-async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise<void> {
+async function setOptions(
+  run: ScenarioProgress,
+  settings: readonly OptionSetting[],
+): Promise<void> {
   await leaveRecording(run)
   const before = run.options
   const after = withOptions(before, settings)
@@ -305,13 +312,13 @@ async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise
   if (before.disk !== after.disk) await ask(run, { type: 'setDisk', disk: after.disk })
 }
 
-async function ask(run: Run, request: Request): Promise<void> {
+async function ask(run: ScenarioProgress, request: Request): Promise<void> {
   // The user may have gone back to their own cluster in the middle of a line.
   if (run.isOver) throw new RequestError(otherRun)
   await run.cluster.request(request)
 }
 
-async function operate(run: Run, statement: Read | Write): Promise<void> {
+async function operate(run: ScenarioProgress, statement: Read | Write): Promise<void> {
   const { name, server } = statement
   const operation =
     statement.type === 'read' ? ({ type: 'get', key: statement.key } as const) : statement.operation
@@ -326,7 +333,11 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
 }
 
 /** Makes a request whose answer `expect` can ask for. Returns the server's refusal as a sentence, or null. */
-async function refusalOf(run: Run, kind: AnswerKind, request: Request): Promise<string | null> {
+async function refusalOf(
+  run: ScenarioProgress,
+  kind: AnswerKind,
+  request: Request,
+): Promise<string | null> {
   observerOf(run).answers[kind] = null
   try {
     await ask(run, request)
@@ -339,7 +350,7 @@ async function refusalOf(run: Run, kind: AnswerKind, request: Request): Promise<
 
 /** A refusal fails the line, unless a line before the next transfer asks for the answer. */
 async function transfer(
-  run: Run,
+  run: ScenarioProgress,
   { from, to }: Extract<Statement, { readonly type: 'transfer' }>,
   line: ScenarioLine,
 ): Promise<void> {
@@ -356,7 +367,7 @@ async function transfer(
 
 const asksForTransfer = ({ key }: Expectation): boolean => key.type === 'transfer'
 
-async function fork(run: Run, name: string): Promise<void> {
+async function fork(run: ScenarioProgress, name: string): Promise<void> {
   const mark = run.marks.get(name)
   if (mark === undefined) throw new RequestError(`There is no mark ${name}.`)
   run.observer = null
@@ -365,7 +376,7 @@ async function fork(run: Run, name: string): Promise<void> {
   run.options = mark.options
 }
 
-function unmetExpectations(run: Run, line: ScenarioLine): readonly ScenarioError[] {
+function unmetExpectations(run: ScenarioProgress, line: ScenarioLine): readonly ScenarioError[] {
   if (line.statement?.type !== 'expect') return []
   return line.statement.expectations.flatMap((expected, i) => {
     const sentence = complaintAbout(expected, observedIn(run))
@@ -374,16 +385,16 @@ function unmetExpectations(run: Run, line: ScenarioLine): readonly ScenarioError
   })
 }
 
-function observedIn(run: Run): Observed {
+function observedIn(run: ScenarioProgress): Observed {
   return { world: now(run), queue: queueOf(now(run)), ...observerOf(run).observed() }
 }
 
-function now(run: Run): World {
+function now(run: ScenarioProgress): World {
   if (run.world === null) throw new Error('the cluster sent no world to its subscriber')
   return run.world
 }
 
-function observerOf(run: Run): Observer {
+function observerOf(run: ScenarioProgress): Observer {
   if (run.observer === null) throw new Error('the run has begun')
   return run.observer
 }

@@ -4,7 +4,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
 /** The shown branch and event. */
-export interface Shown {
+export interface ShownEvent {
   readonly event: number
   /** The last event of the branch, and the first that can be shown. */
   readonly last: number
@@ -17,12 +17,12 @@ export interface Shown {
   readonly firstError: number | null
 }
 
-export function useShown(restMs = 0): Shown {
+export function useShown(restMs = 0): ShownEvent {
   const { debugStore } = useStores()
   return useFrameStore(debugStore, shownOf, restMs)
 }
 
-export function shownOf(state: DebugState): Shown {
+export function shownOf(state: DebugState): ShownEvent {
   const { length, earliest, timeline, divergence } = shownBranch(state)
   const errors = [timeline.violations[0]?.event, divergence?.event]
   const firstError = Math.min(...errors.map((event) => event ?? Infinity))

@@ -29,7 +29,7 @@ describe('a demo', () => {
     await sees('There is no demo of this name')
   })
 
-  it('has a handout with a picture for each frame', async () => {
+  it('has a handout with a picture for each slide', async () => {
     const { user } = await openSlides('#/demos')
     await sees('Handout')
     const sheet = await printedBy(() => user.click(controls('Handout')[2] ?? expect.fail()))

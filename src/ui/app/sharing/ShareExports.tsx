@@ -13,7 +13,7 @@ import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
-import { pngOf } from './saved-frame'
+import { pngOf } from './saved-picture'
 import styles from './ShareDialog.module.css'
 import type { TypedWords } from './ShareLinkRow'
 import { holdPicture } from './shown-picture'
@@ -22,11 +22,11 @@ import {
   scenarioShown,
   sharedFrom,
   type Extent,
-  type Shown,
+  type SharedMoment,
 } from '../../playground/sharing/shared-from'
 
 interface ShareExportsProps {
-  readonly shown: Shown
+  readonly shown: SharedMoment
   readonly extent: Extent
   readonly words: TypedWords
 }

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { StoryStep } from '../../../playground/story/story-step'
-import type { Shown } from '../../playground/sharing/shared-from'
+import type { SharedMoment } from '../../playground/sharing/shared-from'
 import { ShareExtent } from './ShareExtent'
 
 const { header } = sampleWorld()
@@ -47,7 +47,12 @@ it.each([
 ])(
   'offers what can be shared at event %d of %d, compared: %j',
   (count, length, compared, lines) => {
-    const shown = { name: 'calm', world: { header, count }, length, compared } as unknown as Shown
+    const shown = {
+      name: 'calm',
+      world: { header, count },
+      length,
+      compared,
+    } as unknown as SharedMoment
     const html = renderToStaticMarkup(
       createElement(ShareExtent, { shown, steps, extent: 'moment', onChange() {} }),
     )

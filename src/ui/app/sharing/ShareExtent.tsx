@@ -4,10 +4,10 @@ import { count } from '../../../core/explain/words'
 import { Choices } from '../../parts/Choices'
 import styles from '../../parts/Dialog.module.css'
 import own from './ShareDialog.module.css'
-import { momentOf, type Extent, type Shown } from '../../playground/sharing/shared-from'
+import { momentOf, type Extent, type SharedMoment } from '../../playground/sharing/shared-from'
 
 interface ShareExtentProps {
-  readonly shown: Shown
+  readonly shown: SharedMoment
   /** The branch's story. */
   readonly steps: readonly StoryStep[]
   readonly extent: Extent
@@ -88,7 +88,7 @@ function placeWords(event: number, steps: readonly StoryStep[]): string {
 }
 
 function choicesOf(
-  { world, length, name, compared }: Shown,
+  { world, length, name, compared }: SharedMoment,
   steps: readonly StoryStep[],
 ): readonly (readonly [Exclude<Extent, StepRange>, string])[] {
   const isPart = length > world.count
@@ -109,7 +109,7 @@ function choicesOf(
 }
 
 /** Why only one of the compared branches is shared, or null if both are. */
-function aloneWords({ compared, name }: Shown): string | null {
+function aloneWords({ compared, name }: SharedMoment): string | null {
   if (compared === null || compared.roles !== null) return null
   const [a, b] = compared.names
   return `${a} and ${b} were recorded or stored separately, so only ${name} is shared.`

@@ -24,7 +24,7 @@ import {
   lastEventOf,
   sharedFrom,
   type Extent,
-  type Shown,
+  type SharedMoment,
 } from '../../playground/sharing/shared-from'
 
 /** The title and the note for the reader, as they stand in their fields. */
@@ -36,7 +36,7 @@ interface WordsProps {
 }
 
 interface ShareLinkRowProps extends WordsProps {
-  readonly shown: Shown
+  readonly shown: SharedMoment
   readonly extent: Extent
 }
 
@@ -152,7 +152,7 @@ type ShareLink =
 const maxEvents = 500_000
 
 /** Creates the link again whenever what is shared changes. */
-function useShareLink(shown: Shown, extent: Extent): ShareLink {
+function useShareLink(shown: SharedMoment, extent: Extent): ShareLink {
   const stores = useStores()
   async function make(onProgress: (done: number) => void): Promise<ShareLink> {
     const most = extent === 'both' ? maxLinkEvents : maxEvents

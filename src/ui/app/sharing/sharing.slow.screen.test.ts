@@ -22,7 +22,7 @@ import {
   scenarioShown,
   sharedFrom,
   shownNow,
-  type Shown,
+  type SharedMoment,
 } from '../../playground/sharing/shared-from'
 import { replaceGlobal, savedBy } from '../testing/browser-outputs'
 import { openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
@@ -92,7 +92,7 @@ async function share(app: OpenedApp): Promise<void> {
 }
 
 const linkField = () => waitFor(() => find('input[readonly]') as HTMLInputElement)
-const worldOf = (app: OpenedApp) => (shownNow(app) as Shown).world
+const worldOf = (app: OpenedApp) => (shownNow(app) as SharedMoment).world
 const choices = () =>
   all('fieldset label').map(
     (label) => `${(find('input', label) as HTMLInputElement).checked ? '●' : '○'} ${textOf(label)}`,
@@ -286,7 +286,7 @@ describe('the link of a run', () => {
     await waitFor(() => expect(other.viewStore.getState().route.page).toBe('debug'))
     expect([shownNow(other)?.name, other.viewStore.getState().stage]).toEqual(['rough', 'ring'])
     // The reader passes the run on under the name that it came with.
-    expect((await sharedFrom(other, shownNow(other) as Shown, 'branch')).name).toBe('rough')
+    expect((await sharedFrom(other, shownNow(other) as SharedMoment, 'branch')).name).toBe('rough')
   })
 
   it.each([
@@ -295,7 +295,7 @@ describe('the link of a run', () => {
   ])('has the name “$name” only if the user has given it', async ({ shared, ...label }) => {
     const app = await openSharing()
     app.cluster.label(app.cluster.state().live, label)
-    const { name } = await sharedFrom(app, shownNow(app) as Shown, 'branch')
+    const { name } = await sharedFrom(app, shownNow(app) as SharedMoment, 'branch')
     expect(name).toBe(shared)
   })
 
@@ -329,7 +329,7 @@ describe('the link of a run', () => {
     await app.press('Copy link')
     await sees('Link copied')
     expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#/learn/one-server/log`)
-    expect(await scenarioShown(app, shownNow(app) as Shown)).toMatch(
+    expect(await scenarioShown(app, shownNow(app) as SharedMoment)).toMatch(
       /^#\/scenario\?length=\d+&text=title\+%22One\+server.*&step=log$/u,
     )
   })
@@ -471,9 +471,9 @@ describe('a link', () => {
     await waitFor(() => expect(scenarioRunStore.getState().run?.status).toBe('done'))
     await app.cluster.caughtUp()
     expect(serversOf(worldOf(app))).toEqual(['S1', 'S2', 'S3'])
-    expect(await scenarioShown(app, shownNow(app) as Shown)).toBe(link)
+    expect(await scenarioShown(app, shownNow(app) as SharedMoment)).toBe(link)
     await app.cluster.goTo(8)
-    expect(await scenarioShown(app, shownNow(app) as Shown)).toBeNull()
+    expect(await scenarioShown(app, shownNow(app) as SharedMoment)).toBeNull()
   })
 
   it('to a scenario with sentences is a lesson', async () => {

@@ -5,8 +5,8 @@ import type { Stores } from '../../parts/stores'
 import { followsStory } from '../../picture/slide/SlidePicture'
 import { readStoryStep } from '../../playground/scene/read-story-step'
 import { heldScene } from '../../playground/scene/scene-source'
-import { svgOfFrame, svgOfSandbox, svgOfView } from './saved-frame'
-import { shownSlideStore, type SlideFrame } from '../../playground/present/shown-slide'
+import { svgOfSlide, svgOfSandbox, svgOfView } from './saved-picture'
+import { shownSlideStore, type ShownSlide } from '../../playground/present/shown-slide'
 import { copyOfView, type ViewCopy } from '../../picture/slide/view-copy'
 
 /**
@@ -20,15 +20,15 @@ export function holdPicture(stores: Stores): () => Promise<string> {
   const slide = shownSlideStore.getState()
   // The rows of a slide have no columns of state, and follow the newest entries, which the user may have scrolled away from.
   const logs = copyOf(':is([data-size=table], [data-scrolled=true])')
-  async function drawSlide(frame: SlideFrame): Promise<string> {
-    if (frame.still != null) return svgOfFrame(frame.still, frame, logs)
-    const { spec = usualSpec } = frame
+  async function drawSlide(slide: ShownSlide): Promise<string> {
+    if (slide.still != null) return svgOfSlide(slide.still, slide, logs)
+    const { spec = usualSpec } = slide
     const hasStory = spec.kind === 'run' || followsStory(spec)
     const subjectGrain = spec.kind === 'recordedLesson' ? 'substep' : grain
     const story = hasStory
       ? await readStoryStep(stores.cluster, state, grain, subjectGrain)
       : undefined
-    return svgOfFrame({ ...held, story }, frame, logs)
+    return svgOfSlide({ ...held, story }, slide, logs)
   }
   if (slide !== null) return () => drawSlide(slide)
   const { text } = sentenceOf(state, stores.clusterStore.getState(), false, grain)

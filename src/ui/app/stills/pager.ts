@@ -3,7 +3,7 @@ import { textScale } from '../../parts/text-scale'
 import type { FirstSize, Size } from '../../parts/use-size'
 import { nodeAt, type Markup } from './markup'
 
-/** The pages of a lesson's steps or of a demo's frames, as the build has drawn them (`draw-stills.tsx`). */
+/** The pages of a lesson's steps or of a demo's slides, as the build has drawn them (`draw-stills.tsx`). */
 export interface Stills {
   readonly markup: Markup
   readonly steps: readonly StepStill[]
@@ -58,9 +58,9 @@ function buttonsIn(page: Element): readonly HTMLElement[] {
 }
 
 /** Shows stills in an element, and turns them by Back, Next and a clicker's keys. Any other button says that it waits. */
-export function startPager(frame: HTMLElement, stills: Stills, options: PagerOptions): Pager {
+export function startPager(cover: HTMLElement, stills: Stills, options: PagerOptions): Pager {
   const { onTurn, hasApp, signal } = options
-  const [page, status] = [frame.appendChild(document.createElement('div')), addStatus(frame)]
+  const [page, status] = [cover.appendChild(document.createElement('div')), addStatus(cover)]
   let index = options.first
   let pressed = -1
   let focused = -1
@@ -137,8 +137,8 @@ function turnOf(event: KeyboardEvent, page: Element): number | undefined {
 }
 
 /** A line for screen readers, which can also be shown above the page. */
-function addStatus(frame: HTMLElement): { say(text: string, isShown: boolean): void } {
-  const status = frame.appendChild(document.createElement('p'))
+function addStatus(cover: HTMLElement): { say(text: string, isShown: boolean): void } {
+  const status = cover.appendChild(document.createElement('p'))
   status.role = 'status'
   status.style.cssText = `position: fixed; inset: 3.5rem 1rem auto; z-index: 9; width: fit-content; margin: auto;
     padding: 0.5rem 1rem; border-radius: 1rem; background: var(--text); color: var(--bg); opacity: 0; pointer-events: none`

@@ -68,35 +68,35 @@ async function showUntilDrawn(
   first: number,
   onTurn: (index: number) => void,
 ): Promise<void> {
-  const frame = document.body.appendChild(document.createElement('div'))
-  frame.id = 'still'
-  frame.style.cssText = 'position: fixed; inset: 0; z-index: 10; background: var(--surface)'
+  const cover = document.body.appendChild(document.createElement('div'))
+  cover.id = 'still'
+  cover.style.cssText = 'position: fixed; inset: 0; z-index: 10; background: var(--surface)'
   const shown = new AbortController()
   const { signal } = shown
   try {
-    const pager = startPager(frame, stills, { first, onTurn, hasApp: () => isDrawn(root), signal })
-    const isSamePage = await untilDrawn(root, frame, signal)
+    const pager = startPager(cover, stills, { first, onTurn, hasApp: () => isDrawn(root), signal })
+    const isSamePage = await untilDrawn(root, cover, signal)
     if (isSamePage) pager.handOver(root)
     // The app's messages find their places one frame after its labels.
     if (!document.hidden)
       await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
-    frame.inert = true
-    await frame.animate({ opacity: 0 }, fadeMs).finished
+    cover.inert = true
+    await cover.animate({ opacity: 0 }, fadeMs).finished
   } finally {
     shown.abort()
-    frame.remove()
+    cover.remove()
   }
 }
 
 /** Resolves with true when the app draws the same page, and with false if the visitor has gone on before. */
-function untilDrawn(root: HTMLElement, frame: HTMLElement, signal: AbortSignal): Promise<boolean> {
+function untilDrawn(root: HTMLElement, cover: HTMLElement, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
       if (!isDrawn(root)) return
       // From now on, clicks and screen readers reach the app behind it.
-      frame.inert = true
-      frame.ariaHidden = 'true'
-      if (isComplete(root, frame)) resolve(true)
+      cover.inert = true
+      cover.ariaHidden = 'true'
+      if (isComplete(root, cover)) resolve(true)
     })
     observer.observe(root, {
       subtree: true,
@@ -128,8 +128,8 @@ const lateParts = [
   '[data-talk] [aria-busy=false]',
 ]
 
-function isComplete(root: Element, frame: Element): boolean {
+function isComplete(root: Element, cover: Element): boolean {
   const has = (page: Element, part: string) => page.querySelector(part) !== null
   const isSettled = has(root, `[data-sentence][aria-busy=false], ${problem}`)
-  return isSettled || lateParts.every((part) => has(root, part) || !has(frame, part))
+  return isSettled || lateParts.every((part) => has(root, part) || !has(cover, part))
 }

@@ -39,7 +39,7 @@ it('Next needs the app at a question and at the end, and each step has its addre
   ])
 })
 
-it('a demo has a whole picture of each frame, for each kind of window', async () => {
+it('a demo has a whole picture of each slide, for each kind of window', async () => {
   const { markup, steps } = await drawDemo(findDemo('lost-message')!)
   expect(steps.map(({ drawings }) => drawings.length)).toEqual([4, 4, 4, 4, 4, 4])
   for (const { page } of steps[2]!.drawings)

@@ -55,12 +55,12 @@ export function finalReplacement(command: SentCommand, world: World): EntryPlace
   return replaced !== null && isFinal && !isInSomeLog(world, id) ? replaced : null
 }
 
-type Run = Pick<Debugger, 'state' | 'events' | 'worldAt'>
+type RunSource = Pick<Debugger, 'state' | 'events' | 'worldAt'>
 type Found = Omit<SentCommand, 'firstAsked' | 'replaced'>
 
 /** One branch of a run, with what was read of it before. The events of one version never change. */
 interface Source {
-  readonly run: Run
+  readonly run: RunSource
   readonly branch: string
   readonly version: string
   readonly cache: Map<string, Promise<unknown>>
@@ -75,7 +75,7 @@ const maxTruncations = 18
  * commands: those among the last `most` that ended, and the first and the last `most` that wait for each client.
  * The timeline says at which events commands began and ended, and the worlds around them say the rest.
  */
-export function commandReader(run: Run) {
+export function commandReader(run: RunSource) {
   const cache: Source['cache'] = new Map()
   return async (branch: string, world: World, most: number): Promise<readonly SentCommand[]> => {
     const found = run.state().branches.find(({ id }) => id === branch)

@@ -58,8 +58,8 @@ function Story({ line: { id, claim }, recording }: StoryProps) {
   // Keys stop at the last step. Only the Finish button leaves the run.
   const next = () => player.next()
   const slidePlayer = keysOf(player, next)
-  const hasLogs = recording.steps.some(({ frames }) =>
-    frames.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
+  const hasLogs = recording.steps.some(({ changes }) =>
+    changes.some(({ servers }) => Object.values(servers).some(({ log }) => log.length > 0)),
   )
   const words = (
     <>
@@ -119,7 +119,7 @@ function specOf(
   return { ...spec, parts: new Set([...spec.parts, 'fields']), look, isAsking: true }
 }
 
-/** The frames of a long step share this many seconds. */
+/** The changes of a long step share this many seconds. */
 const pace = 4
 
 /** The story is a run of another Raft, so its deck has no recording that the core could replay. Its points count its scenes. */

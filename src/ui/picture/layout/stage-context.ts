@@ -35,8 +35,8 @@ export interface Step {
   readonly isAtMoment?: boolean
   /** The messages that have just arrived, while the user moves by message. */
   readonly delivered?: readonly InFlight[] | undefined
-  /** Whether it is a frame of a talk, which shows no message that its sentence is not about. */
-  readonly isFrame?: boolean
+  /** Whether it is a slide of a demo, which shows no message that its sentence is not about. */
+  readonly isDemoSlide?: boolean
 }
 
 /** The default is for a stage without a story: it marks no server, and turns no client's line grey. */

@@ -76,13 +76,13 @@ interface Written {
   readonly box: Box
 }
 
-interface Scene {
+interface Surroundings {
   readonly layout: StageLayout
   readonly messages: readonly RingMessage[]
   readonly written: readonly Written[]
 }
 
-function wordOf(message: RingMessage, way: Lane, scene: Scene): Written | null {
+function wordOf(message: RingMessage, way: Lane, scene: Surroundings): Written | null {
   const words = message.tags.map((tag) => {
     const size = sizeOfTag(tag, scene.layout.font, message.number)
     return { message, tag, box: boxOf(message, way, size, scene) }
@@ -97,7 +97,7 @@ function wordOf(message: RingMessage, way: Lane, scene: Scene): Written | null {
 }
 
 /** A long word is said once for a server's messages. From six servers on, so is every word. */
-function isSaid({ message, tag, box }: Written, { layout, written }: Scene): boolean {
+function isSaid({ message, tag, box }: Written, { layout, written }: Surroundings): boolean {
   if (box.width < 5.5 * layout.font && layout.servers.size <= 5) return false
   return written.some(
     (other) =>
@@ -107,7 +107,7 @@ function isSaid({ message, tag, box }: Written, { layout, written }: Scene): boo
   )
 }
 
-function boxOf(message: RingMessage, way: Lane, size: Size, scene: Scene): Box {
+function boxOf(message: RingMessage, way: Lane, size: Size, scene: Surroundings): Box {
   const { layout } = scene
   const { from, to } = message
   const hasClient = !isServerOn(from, layout) || !isServerOn(to, layout)
@@ -128,7 +128,7 @@ function isServerOn(peer: string, { servers }: StageLayout): boolean {
 }
 
 /** At the client's end. */
-function atClient(message: RingMessage, way: Lane, size: Size, scene: Scene): Point {
+function atClient(message: RingMessage, way: Lane, size: Size, scene: Surroundings): Point {
   const [server, client] = isServerOn(message.from, scene.layout)
     ? [way.from, way.to]
     : [way.to, way.from]
@@ -141,7 +141,7 @@ function atClient(message: RingMessage, way: Lane, size: Size, scene: Scene): Po
 }
 
 /** Between neighbours, outside the ring. If words go both ways, each stands on its right. */
-function besideWay(message: RingMessage, way: Lane, size: Size, scene: Scene): Point {
+function besideWay(message: RingMessage, way: Lane, size: Size, scene: Surroundings): Point {
   const { size: stage, font } = scene.layout
   const along = towards(way.from, way.to)
   const right = { x: -along.y, y: along.x }
@@ -155,7 +155,7 @@ function besideWay(message: RingMessage, way: Lane, size: Size, scene: Scene): P
 }
 
 /** On a long way, near the follower. If words go both ways, each stands near its receiver. */
-function onWay(message: RingMessage, way: Lane, size: Size, scene: Scene): Point {
+function onWay(message: RingMessage, way: Lane, size: Size, scene: Surroundings): Point {
   const along = towards(way.from, way.to)
   const inset = halfAlong(size, along) + 1.4 * scene.layout.font + queued(message, along, scene)
   const part = inset / distance(way.from, way.to)
@@ -164,12 +164,12 @@ function onWay(message: RingMessage, way: Lane, size: Size, scene: Scene): Point
 }
 
 /** Whether a message with a word goes the other way. */
-function isAnswered({ from, to }: RingMessage, { messages }: Scene): boolean {
+function isAnswered({ from, to }: RingMessage, { messages }: Surroundings): boolean {
   return messages.some((other) => other.from === to && other.to === from && other.tags.length > 0)
 }
 
 /** The room that the words of earlier messages on the same way take in a direction. */
-function queued({ from, to }: RingMessage, direction: Point, { written }: Scene): number {
+function queued({ from, to }: RingMessage, direction: Point, { written }: Surroundings): number {
   return written
     .filter(({ message }) => message.from === from && message.to === to)
     .reduce((sum, { box }) => sum + 2 * halfAlong(box, direction) + 4, 0)
@@ -184,7 +184,7 @@ function moved({ x, y }: Point, direction: Point, length: number): Point {
   return { x: x + direction.x * length, y: y + direction.y * length }
 }
 
-function isFree(box: Box, { layout, written }: Scene): boolean {
+function isFree(box: Box, { layout, written }: Surroundings): boolean {
   const gapTo = (other: Point, width = 0, height = 0) =>
     Math.hypot(
       Math.max(0, Math.abs(other.x - box.x) - (box.width + width) / 2),

@@ -37,15 +37,19 @@ export function columnAround(span: Span, focus: number): number {
 }
 
 /** The index of a column. fold: stands for those before the first one. gap: for those between its neighbours. more: for all after the last one. */
-export type Place = number | 'fold' | 'gap' | 'more'
+export type ColumnKey = number | 'fold' | 'gap' | 'more'
 
 /**
  * The columns from `first` on, with older ones folded. Those that are `pinned` are always shown. If one is before `first`,
  * they take the room of the oldest others, and gaps stand for what is left out.
  */
-export function placesFrom(span: Span, first: number, pinned: readonly number[]): readonly Place[] {
+export function placesFrom(
+  span: Span,
+  first: number,
+  pinned: readonly number[],
+): readonly ColumnKey[] {
   const length = Math.min(span.seen, span.end - first + 1)
-  const more: readonly Place[] = first < lastPage(span) ? ['more'] : []
+  const more: readonly ColumnKey[] = first < lastPage(span) ? ['more'] : []
   const inView = columnsFrom(first, length - more.length)
   const oldest = Math.min(...pinned)
   if (oldest >= first)
@@ -54,7 +58,7 @@ export function placesFrom(span: Span, first: number, pinned: readonly number[])
   const shown = [...new Set([...kept, ...inView.toReversed()])]
     .slice(0, Math.max(kept.size, inView.length))
     .toSorted((a, b) => a - b)
-  const withGaps = shown.flatMap((column, i): Place[] =>
+  const withGaps = shown.flatMap((column, i): ColumnKey[] =>
     i === 0 || shown[i - 1] === column - 1 ? [column] : ['gap', column],
   )
   return [...withGaps, ...more]

@@ -2,7 +2,7 @@ import { useRef } from 'react'
 
 import { useScaledSize, type Size } from '../../parts/use-size'
 import { sumOf } from './grid-plan'
-import { columnAround, followedColumn, lastPage, placesFrom, type Place } from './log-columns'
+import { columnAround, followedColumn, lastPage, placesFrom, type ColumnKey } from './log-columns'
 import { lineHeightIn, valueLetter, widthBeside, type LogLayout } from './log-layout'
 import type { Column, LogsModel, Piece, RowModel } from './logs-model'
 import { planSlide } from './slide-plan'
@@ -101,7 +101,7 @@ export function useGrid(modelIn: (room: Size) => LogsModel) {
   return { box, scroller, grid }
 }
 
-function columnAt(place: Place): Column {
+function columnAt(place: ColumnKey): Column {
   return typeof place === 'number' ? { type: 'entries', index: place } : { type: place }
 }
 

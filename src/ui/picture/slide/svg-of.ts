@@ -6,14 +6,14 @@ import { pairOf } from '../layout/lane'
  * styles, so that it looks the same in every program.
  */
 export function svgOf(root: Element): string {
-  const frame = root.getBoundingClientRect()
-  const { x, y } = frame
-  const [width, height] = [Math.ceil(frame.width), Math.ceil(frame.height)]
+  const bounds = root.getBoundingClientRect()
+  const { x, y } = bounds
+  const [width, height] = [Math.ceil(bounds.width), Math.ceil(bounds.height)]
   const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, width, height })
   // Some programs ignore where a `viewBox` begins, so the content is moved instead.
   const content = shape('g', { transform: `translate(${-x} ${-y})` })
   svg.append(shape('rect', { x: 0, y: 0, width, height, fill: '#ffffff' }), content)
-  draw(root, content, frame)
+  draw(root, content, bounds)
   return withoutIllegalXml(new XMLSerializer().serializeToString(svg))
 }
 

@@ -21,17 +21,17 @@ import { compare, type ComparedRow } from './differences'
 import { stateDifferences } from './differences-state'
 
 /** A run of the file: its first world and all events after it. */
-interface Run {
+interface PlayedEnding {
   readonly first: World
   readonly steps: RecordedStep[]
 }
 
 /** The runs of Figure 8: up to (d), then (e) from mark c, then the variant with the wrong rule from mark a. */
-async function runsOf(file: string): Promise<readonly Run[]> {
+async function runsOf(file: string): Promise<readonly PlayedEnding[]> {
   const parsed = parseScenario(readFileSync(`src/runtime/scenario/testing/stories/${file}`, 'utf8'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openSimulatedCluster(scenarioHeader)
-  const runs: Run[] = []
+  const runs: PlayedEnding[] = []
   cluster.subscribe((event) => {
     if (event.type === 'world' && event.isNewRun) runs.push({ first: event.world, steps: [] })
     if (event.type === 'records') runs.at(-1)?.steps.push(...event.steps)

@@ -87,7 +87,7 @@ it.each([
   expect(app.requests).toEqual([])
 })
 
-it('Enter turns a demo’s frame after What if… was clicked and left', async () => {
+it('Enter turns a demo’s slide after What if… was clicked and left', async () => {
   const app = await openSlides('#/demo/write')
   await app.press('What if…')
   await app.press('Crash')
@@ -99,7 +99,7 @@ it('Enter turns a demo’s frame after What if… was clicked and left', async (
   await says(/^Client A asks/u)
 })
 
-it('a clicker goes on to the next frame if What if… was opened and nothing was chosen', async () => {
+it('a clicker goes on to the next slide if What if… was opened and nothing was chosen', async () => {
   const app = await openSlides('#/demo/write')
   await app.press('What if…')
   await says(/^Your turn/u)

@@ -5,7 +5,7 @@ import type { Step } from '../../picture/layout/stage-context'
 import type { SlideContent } from './Slide'
 
 /** A step's picture and its words as plain text. */
-export interface SlideFrame {
+export interface ShownSlide {
   readonly spec?: SlideContent['spec']
   readonly view?: SlideContent['view']
   readonly still?: SlideContent['still']
@@ -15,10 +15,10 @@ export interface SlideFrame {
 }
 
 /** The step that a lesson or a talk shows, so that Share can save it. Null on other pages. */
-export const shownSlideStore = createStore<SlideFrame | null>(() => null)
+export const shownSlideStore = createStore<ShownSlide | null>(() => null)
 
 /** Tells Share which step the page shows. */
-export function useShownSlide({ spec, view, still, step, sentence }: SlideFrame): void {
+export function useShownSlide({ spec, view, still, step, sentence }: ShownSlide): void {
   useEffect(() => {
     shownSlideStore.setState({ spec, view, still, step, sentence }, true)
     return () => shownSlideStore.setState(null, true)

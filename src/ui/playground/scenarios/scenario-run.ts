@@ -49,16 +49,16 @@ export function clearScenarioRun(): void {
   scenarioRunStore.setState({ text: '', run: null, problem: null })
 }
 
-type Run = Pick<SteppedState, 'status' | 'next' | 'failures' | 'hasExpectations'>
+type ScenarioStatus = Pick<SteppedState, 'status' | 'next' | 'failures' | 'hasExpectations'>
 
 /** The state in one word, for the style sheet. `errors` is the number of errors in the text. */
-export function stateOf(run: Run | null, errors: number): string {
+export function stateOf(run: ScenarioStatus | null, errors: number): string {
   if (run === null) return errors > 0 ? 'wrong' : 'ready'
   return run.status === 'done' && run.failures.length > 0 ? 'failed' : run.status
 }
 
 /** The sentence below the buttons of the scenario called `name`. */
-export function stateWords(run: Run | null, errors: number, name: string): string {
+export function stateWords(run: ScenarioStatus | null, errors: number, name: string): string {
   const wrong = errors === 0 ? '' : `The text has ${count(errors, 'error')}.`
   if (run === null) return wrong === '' ? `${name}: starts a new run, paused.` : wrong
   const failures = run.failures.length

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest'
 
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { eventsIn, lastEventOf, momentOf, type Shown } from './shared-from'
+import { eventsIn, lastEventOf, momentOf, type SharedMoment } from './shared-from'
 
 const world = { ...sampleWorld(), count: 500 }
 const roles = { main: { length: 700 }, other: { length: 650 }, parting: 400, event: 620 }
-const shown = { header: world.header, world, length: 700, compared: { roles } } as unknown as Shown
+const shown = {
+  header: world.header,
+  world,
+  length: 700,
+  compared: { roles },
+} as unknown as SharedMoment
 const range = (after: number, until: number) => ({ story: [], first: 0, last: 0, after, until })
 
 it.each([

@@ -15,7 +15,7 @@ import type { Stores } from '../../parts/stores'
 export type Extent = 'moment' | 'branch' | 'both' | StepRange
 
 /** What was on the screen when the dialog was opened. The cluster may run on meanwhile. */
-export interface Shown {
+export interface SharedMoment {
   readonly branch: string
   readonly name: string
   /** Whether the user has given the name, or the run came with it. The page's own names mean nothing to a reader. */
@@ -35,7 +35,7 @@ interface Compared {
 }
 
 /** Null if there is no world yet. */
-export function shownNow({ debugStore, clusterStore, viewStore }: Stores): Shown | null {
+export function shownNow({ debugStore, clusterStore, viewStore }: Stores): SharedMoment | null {
   const state = debugStore.getState()
   const world = state.moment?.world ?? clusterStore.getState().world
   if (world === null) return null
@@ -63,18 +63,18 @@ export function shownNow({ debugStore, clusterStore, viewStore }: Stores): Shown
 }
 
 /** What is shared unless the user chooses something else. */
-export function firstExtent({ compared, length, world }: Shown): Extent {
+export function firstExtent({ compared, length, world }: SharedMoment): Extent {
   if (compared?.roles) return 'both'
   return length > world.count ? 'branch' : 'moment'
 }
 
-export function lastEventOf({ world, length }: Shown, extent: Extent): number {
+export function lastEventOf({ world, length }: SharedMoment, extent: Extent): number {
   if (typeof extent === 'object') return extent.until
   return extent === 'moment' ? world.count : length
 }
 
 /** The number of events that are chosen. */
-export function eventsIn(shown: Shown, extent: Extent): number {
+export function eventsIn(shown: SharedMoment, extent: Extent): number {
   const roles = extent === 'both' ? shown.compared?.roles : null
   const first = firstEventOf(shown.header)
   if (typeof extent === 'object') return extent.until - extent.after
@@ -84,7 +84,7 @@ export function eventsIn(shown: Shown, extent: Extent): number {
 }
 
 /** The event that is shown first when the link or file is opened. */
-export function momentOf(shown: Shown, extent: Extent): number {
+export function momentOf(shown: SharedMoment, extent: Extent): number {
   const { count } = shown.world
   if (typeof extent === 'object')
     return count > extent.after ? Math.min(count, extent.until) : extent.after
@@ -94,7 +94,7 @@ export function momentOf(shown: Shown, extent: Extent): number {
 /** Reads everything that goes into a link or a file. */
 export async function sharedFrom(
   { cluster, debugStore, viewStore }: Stores,
-  shown: Shown,
+  shown: SharedMoment,
   extent: Extent,
   onProgress?: (done: number) => void,
 ): Promise<SharedRun> {
@@ -123,7 +123,7 @@ export async function sharedFrom(
 /** The link to the lesson that is shown, or to the scenario that has run up to here. Null for any other run. */
 export async function scenarioShown(
   { viewStore }: Stores,
-  { branch, world, length }: Shown,
+  { branch, world, length }: SharedMoment,
 ): Promise<string | null> {
   const { route, stage } = viewStore.getState()
   if (route.page === 'lesson') {

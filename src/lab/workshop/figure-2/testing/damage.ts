@@ -4,18 +4,18 @@ import type { Program } from '../../protocol'
 import { playAimedFaults } from '../../search/aimed-faults'
 import { playCalm } from '../../search/calm'
 import { playRandomFaults } from '../../search/random-faults'
-import { Run } from '../../search/run'
+import { WorkshopRun } from '../../search/run'
 import { isSameEntry, type Entry } from '../../server/learner-values'
 import type { Step } from '../../server/step'
 import type { Damage, SafetyProperty } from '../../../../course/lesson/figure-2'
 
 /** A run that goes on when a server departs from Figure 2, because only the damage counts here. */
-export function newRun(program: Program, seed: number, size: number): Run {
-  return new Run({ program, stage: 4, goesOn: true }, seed, size)
+export function newRun(program: Program, seed: number, size: number): WorkshopRun {
+  return new WorkshopRun({ program, stage: 4, goesOn: true }, seed, size)
 }
 
 /** The workshop's faults for a seed, on three to five servers. */
-export function runWithFaults(program: Program, seed: number): Run {
+export function runWithFaults(program: Program, seed: number): WorkshopRun {
   const dice = createDice(seed, 'claims')
   const run = newRun(program, seed, dice.pick([3, 3, 3, 4, 5]))
   const play = seed % 2 === 0 ? playRandomFaults : playAimedFaults
@@ -24,7 +24,7 @@ export function runWithFaults(program: Program, seed: number): Run {
 }
 
 /** The safety properties that a run has broken. If there are none, the run goes on without faults, and must make progress. */
-export function damageOf(run: Run, connected: 'all' | 'majority'): readonly Damage[] {
+export function damageOf(run: WorkshopRun, connected: 'all' | 'majority'): readonly Damage[] {
   const isStuck = brokenIn(run).length === 0 && playCalm(run, connected) !== null
   const broken = brokenIn(run)
   if (broken.length > 0) return broken

@@ -7,14 +7,14 @@ import type { Read, Scenario, Statement, Write } from '../../../../runtime/scena
 import { complaintAbout } from '../../../../runtime/scenario/run/observe'
 import { findWrongRead } from '../../checks/client-history'
 import type { Program } from '../../protocol'
-import type { Run } from '../../search/run'
+import type { WorkshopRun } from '../../search/run'
 import { Scheduler } from '../../search/scheduler'
 import type { Entry, State } from '../../server/learner-values'
 import type { Envelope, Step } from '../../server/step'
 import {
   scenesOf,
   type ClientEvent,
-  type Frame,
+  type RecordedChange,
   type RecordedEntry,
   type RecordedMessage,
   type RecordedServer,
@@ -39,7 +39,7 @@ interface Flight {
  * expectation about its request, because the other clients only prepare the logs.
  */
 export class StoryRun {
-  readonly run: Run
+  readonly run: WorkshopRun
   readonly down = new Set<string>()
   /** One sentence for each expectation that did not hold. */
   readonly complaints: string[] = []
@@ -48,13 +48,13 @@ export class StoryRun {
   private readonly requests = new Map<unknown, Read | Write>()
   private readonly parts: PicturePart[] = []
   private readonly steps: Recording['steps'][number][] = []
-  private frames: Frame[] = []
-  private lastFrame: Frame = { servers: {}, inFlight: [] }
+  private changes: RecordedChange[] = []
+  private lastChange: RecordedChange = { servers: {}, inFlight: [] }
   private flights: Flight[] = []
   private flightCount = 0
   private readonly drawnClients: ReadonlySet<string>
   private recordedClientEvents = 0
-  /** The messages that were dropped since the last frame. */
+  /** The messages that were dropped since the last change. */
   private lost: readonly Flight[] = []
 
   constructor(program: Program, { lines }: Scenario) {
@@ -73,7 +73,7 @@ export class StoryRun {
     this.run = newRun({ ...program, boot }, seed, size)
     for (const statement of statements) {
       this.take(statement)
-      this.addFrame()
+      this.addChange()
     }
   }
 
@@ -100,8 +100,10 @@ export class StoryRun {
       case 'say':
         return this.steps.push({
           text: line.text,
-          frames:
-            this.frames.length > 0 ? this.frames.splice(0) : [{ ...this.lastFrame, servers: {} }],
+          changes:
+            this.changes.length > 0
+              ? this.changes.splice(0)
+              : [{ ...this.lastChange, servers: {} }],
         })
       case 'look':
         return Object.assign(this.steps.at(-1) ?? {}, { look: line.at })
@@ -139,11 +141,11 @@ export class StoryRun {
       case 'settle':
         while (this.chosen().length > 0) {
           this.deliver(this.chosen())
-          this.addFrame()
+          this.addChange()
         }
         return
       case 'run':
-        return this.scheduler().advance(line.duration / 1000, () => this.addFrame())
+        return this.scheduler().advance(line.duration / 1000, () => this.addChange())
       default:
         throw new Error(`A story can't have a line of the type ${line.type}.`)
     }
@@ -201,7 +203,7 @@ export class StoryRun {
   /** Reads the recording, so that the expectations also hold for what the page draws. */
   private check(expectation: Expectation): void {
     const { key, value } = expectation
-    const steps = [...this.steps, { text: '', frames: this.frames }]
+    const steps = [...this.steps, { text: '', changes: this.changes }]
     const world = scenesOf({ ...this.recording, steps })
       .flat()
       .at(-1)?.world
@@ -226,13 +228,13 @@ export class StoryRun {
     return answer.call.type === 'write' ? 'ok' : `ok:${this.writtenBy(answer.result) ?? 'nil'}`
   }
 
-  private addFrame(): void {
+  private addChange(): void {
     const servers = [...this.variables].map(
       ([id, variables]) => [id, this.serverOf(id, variables)] as const,
     )
     const inFlight = this.flights.map((flight) => this.messageOf(flight))
-    const last = this.lastFrame
-    this.lastFrame = { servers: Object.fromEntries(servers), inFlight }
+    const last = this.lastChange
+    this.lastChange = { servers: Object.fromEntries(servers), inFlight }
     const changed = servers.filter(([id, server]) => differ(server, last.servers[id]))
     const events = this.run.steps.flatMap((step) => this.clientEventsIn(step))
     const clients = events.slice(this.recordedClientEvents)
@@ -240,9 +242,9 @@ export class StoryRun {
     this.recordedClientEvents = events.length
     this.lost = []
     // The first step shows only the situation that the story begins with.
-    if (this.steps.length === 0) this.frames = [{ ...this.lastFrame, clients: events }]
-    else if (differ(last, this.lastFrame))
-      this.frames.push({
+    if (this.steps.length === 0) this.changes = [{ ...this.lastChange, clients: events }]
+    else if (differ(last, this.lastChange))
+      this.changes.push({
         servers: Object.fromEntries(changed),
         inFlight,
         ...(lost.length > 0 && { lost }),

@@ -8,7 +8,7 @@ interface ComparedEntry {
 }
 
 type Decision = RecordedStep['applied']['decisions'][number]
-type Place = readonly [server: ServerId, index: LogIndex]
+type EntryKey = readonly [server: ServerId, index: LogIndex]
 
 /**
  * The places that a server has compared in this event, its own first: those at `prevLogIndex` (§5.3), or the ends of two
@@ -22,7 +22,7 @@ export function comparedEntries({ record, applied }: RecordedStep): readonly Com
     .map(([server, index]) => ({ type: 'entry', server, index }))
 }
 
-function placesOf(decision: Decision, server: ServerId): readonly Place[] {
+function placesOf(decision: Decision, server: ServerId): readonly EntryKey[] {
   switch (decision.type) {
     case 'appended':
     case 'heartbeatAccepted':

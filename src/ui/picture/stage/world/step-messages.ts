@@ -142,8 +142,8 @@ export function wordInStep(flight: InFlight, subject: Subject, world: World): st
   return subject.type === 'entry' && !isQuiet(flight, world) ? 'stored' : ''
 }
 
-/** The story has no step for heartbeats, so a frame of a talk that is about nothing else names them. */
-export function wordInFrame({ message }: InFlight, { isFrame }: Step): string {
+/** The story has no step for heartbeats, so a slide of a demo that is about nothing else names them. */
+export function wordOnSlide({ message }: InFlight, { isDemoSlide }: Step): string {
   const isHeartbeat = message.type === 'AppendEntries' && message.entries.length === 0
-  return isFrame === true && isHeartbeat ? 'heartbeat' : ''
+  return isDemoSlide === true && isHeartbeat ? 'heartbeat' : ''
 }

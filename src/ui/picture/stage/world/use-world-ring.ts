@@ -39,13 +39,13 @@ export function useWorldRing(isOnSlide: boolean): RingStore {
   )
 }
 
-interface Shown extends Picture {
+interface RingPicture extends Picture {
   readonly world: World
   readonly marked: readonly Selection[]
   readonly inWindows: readonly ServerId[]
 }
 
-function detailsOf(ring: RingModel, shown: Shown): Partial<RingModel> {
+function detailsOf(ring: RingModel, shown: RingPicture): Partial<RingModel> {
   const { world, spec, isOnSlide, step, marked } = shown
   // Outside the sandbox, servers are drawn and named only with the parts that the picture's spec has.
   const hasSlideDiscs = isOnSlide || spec.kind === 'framedSandbox'
@@ -84,7 +84,7 @@ export function withLinkLabels(world: World, { linkLabels }: PictureSpec): World
 }
 
 /** Without roles, every running server is drawn as a follower is. */
-function slideDisc(disc: DiscModel, id: ServerId, { world, spec, step }: Shown): DiscModel {
+function slideDisc(disc: DiscModel, id: ServerId, { world, spec, step }: RingPicture): DiscModel {
   const { parts } = spec
   const [arc, part] =
     disc.role === 'leader' ? (['lease', 'lease'] as const) : (['time', 'timers'] as const)

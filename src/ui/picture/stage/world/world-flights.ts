@@ -17,7 +17,7 @@ import type { Step } from '../../layout/stage-context'
 import { envelopeOf, slideName, tagIn, tagOf } from '../../links/tag'
 import type { Gestures, Scene } from '../../scene/scene'
 import { decidingMessages } from './deciding-messages'
-import { isBesideStep, lostInStep, wordInFrame, wordInStep } from './step-messages'
+import { isBesideStep, lostInStep, wordOnSlide, wordInStep } from './step-messages'
 
 /** What the drawing of a message depends on, besides the message. */
 interface Look {
@@ -73,7 +73,7 @@ export function createTraffic(
         noteFirstLooks(first, flights, world)
         const drawn = flights.map((flight) => {
           const word =
-            subject === undefined ? wordInFrame(flight, step) : wordInStep(flight, subject, world)
+            subject === undefined ? wordOnSlide(flight, step) : wordInStep(flight, subject, world)
           // The mark of a late reply could contradict the outcome on the client's line.
           const isPlain =
             first.get(flight.id) === 'quiet' ||
@@ -86,7 +86,7 @@ export function createTraffic(
           return drawingOf(flight, { isDot, isNamed, word, loss: lossOf(flight, world) })
         })
         // A talk's step shows only its own messages. In the sandbox, every one can be clicked.
-        const isTalk = isOnSlide || step.isFrame === true || scene.isPresenting
+        const isTalk = isOnSlide || step.isDemoSlide === true || scene.isPresenting
         const isPastStep = step.isAtMoment === true && scene.isPast
         return isTalk && isPastStep ? drawn.filter(({ tags }) => tags.length > 0) : drawn
       },

@@ -5,7 +5,7 @@ import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { StepContext } from '../../picture/layout/stage-context'
 import type { Scene } from '../../picture/scene/scene'
 import { SceneProvider } from '../../picture/scene/SceneProvider'
-import type { SlideFrame } from '../../playground/present/shown-slide'
+import type { ShownSlide } from '../../playground/present/shown-slide'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
 import styles from '../../picture/slide/SlidePicture.module.css'
 import { drawAside, untilDrawn } from '../../picture/slide/aside'
@@ -19,12 +19,12 @@ const specOfRun: PictureSpec = {
 }
 
 /** The ring, the rows and their sentence as an SVG file, in the proportions of a slide. `logs` replaces the rows. */
-export function svgOfFrame(
+export function svgOfSlide(
   scene: Scene,
-  frame: SlideFrame,
+  slide: ShownSlide,
   logs: ViewCopy | null,
 ): Promise<string> {
-  const { spec = specOfRun, view, step, sentence } = frame
+  const { spec = specOfRun, view, step, sentence } = slide
   const picture = <SlidePicture spec={spec} view={view} rows={logs && <CopiedView copy={logs} />} />
   return svgWithSentence(
     styles.file,
