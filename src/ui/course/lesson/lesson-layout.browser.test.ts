@@ -132,11 +132,23 @@ describe('a small window', () => {
     await inView(0.99, '[data-client=A]', entry('S5', 2))
   })
 
+  function saysScrollForMore(): boolean {
+    const { content, visibility } = getComputedStyle(first('nav[aria-label=Steps]'), '::before')
+    return content.includes('Scroll for more') && visibility === 'visible'
+  }
+
+  it.each([
+    { address: '#/learn/old-votes', size: [390, 720] },
+    { address: '#/learn/test-b49445/12', size: [360, 560] },
+  ] as const)('says that the answers of $address are below', async ({ address, size }) => {
+    await openPage(address, size)
+    await says('The change')
+    await patiently(() => expect(saysScrollForMore()).toBe(true))
+    await resize(laptop)
+    await patiently(() => expect(saysScrollForMore()).toBe(false))
+  })
+
   it('says what it has no room for', async () => {
-    function saysScrollForMore(): boolean {
-      const { content, visibility } = getComputedStyle(first('nav[aria-label=Steps]'), '::before')
-      return content.includes('Scroll for more') && visibility === 'visible'
-    }
     await openPage('#/learn/safety-argument/10', phoneOnSide)
     await patiently(() => expect(saysScrollForMore()).toBe(true))
     await patiently(() => {
