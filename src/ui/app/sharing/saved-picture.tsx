@@ -24,8 +24,10 @@ export function svgOfSlide(
   slide: ShownSlide,
   logs: ViewCopy | null,
 ): Promise<string> {
-  const { spec = specOfRun, view, step, sentence } = slide
-  const picture = <SlidePicture spec={spec} view={view} rows={logs && <CopiedView copy={logs} />} />
+  const { spec = specOfRun, view, isMoving, step, sentence } = slide
+  const picture = (
+    <SlidePicture {...{ spec, view, isMoving }} rows={logs && <CopiedView copy={logs} />} />
+  )
   return svgWithSentence(
     styles.file,
     <SceneProvider value={scene}>

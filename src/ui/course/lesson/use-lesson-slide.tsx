@@ -93,7 +93,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       slidePlayer.steps.length > 1 ? <ProgressBar lesson={lesson} player={slidePlayer} /> : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
-  useShownSlide({ spec, view: content.view, sentence: text })
+  useShownSlide({ spec, view: content.view, isMoving: content.isMoving, sentence: text })
   return { content, puzzle, slidePlayer }
 }
 

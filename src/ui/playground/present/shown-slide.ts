@@ -9,6 +9,8 @@ export interface ShownSlide {
   readonly spec?: SlideContent['spec']
   readonly view?: SlideContent['view']
   readonly still?: SlideContent['still']
+  /** A motion shows its messages, also if its step hides them. */
+  readonly isMoving?: boolean | undefined
   /** What a talk marks as changed. A lesson says that in its `spec`. */
   readonly step?: Step | undefined
   readonly sentence: string
@@ -18,9 +20,9 @@ export interface ShownSlide {
 export const shownSlideStore = createStore<ShownSlide | null>(() => null)
 
 /** Tells Share which step the page shows. */
-export function useShownSlide({ spec, view, still, step, sentence }: ShownSlide): void {
+export function useShownSlide({ spec, view, still, isMoving, step, sentence }: ShownSlide): void {
   useEffect(() => {
-    shownSlideStore.setState({ spec, view, still, step, sentence }, true)
+    shownSlideStore.setState({ spec, view, still, isMoving, step, sentence }, true)
     return () => shownSlideStore.setState(null, true)
-  }, [spec, view, still, step, sentence])
+  }, [spec, view, still, isMoving, step, sentence])
 }
