@@ -63,7 +63,7 @@ export async function stepsOnPaper(
             <div className={styles.figure}>
               <b>{index + 1}.</b>
               <StepSentence {...{ lesson, index, text }} />
-              <PaperPicture {...{ lesson, index, scene }} />
+              {!repeatsChart(lesson, index) && <PaperPicture {...{ lesson, index, scene }} />}
             </div>
             <div className={styles.task}>
               <StepTask {...{ lesson, index, isAnswered }} />
@@ -73,6 +73,11 @@ export async function stepsOnPaper(
       </ol>
     </>
   )
+}
+
+/** Only its sliders change the chart of timing, so on paper it is the same in every step. */
+function repeatsChart({ steps }: Lesson, index: number): boolean {
+  return [steps[index - 1], steps[index]].every((step) => step?.parts.has('timing') === true)
 }
 
 /** A picture is drawn as for a laptop, where its labels have room, and printed smaller. */

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
+import { courseLesson } from '../../../course/lesson/course-text'
 import '../../parts/base.css'
 import '../../parts/tokens.css'
 import { overprintsIn } from '../../picture/testing/overprints'
@@ -28,3 +29,23 @@ it.each(lessonFiles)(
     expect(wasteful.map(({ textContent }) => textContent)).toEqual([])
   },
 )
+
+it('a question is on the page of its picture, however high the pages are', async () => {
+  const { element, remove } = await showHandout(courseLesson('figure-8'))
+  onTestFinished(remove)
+  const asking = [...element.querySelectorAll('ol > li:has(> div > div > b)')]
+  expect(asking).not.toEqual([])
+  // Columns break as pages do.
+  Object.assign(element.style, { columnCount: '1', columnFill: 'auto' })
+  for (let height = 900; height <= 1100; height += 20) {
+    element.style.height = `${height}px`
+    const parted = asking.filter((step) => step.getClientRects().length > 1)
+    expect(parted.map(({ textContent }) => textContent)).toEqual([])
+  }
+})
+
+it('the chart of timing is printed once', async () => {
+  const { element, remove } = await showHandout(courseLesson('timing'))
+  onTestFinished(remove)
+  expect(element.querySelectorAll('[data-timing]')).toHaveLength(1)
+})
