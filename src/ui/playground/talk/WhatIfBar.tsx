@@ -73,7 +73,7 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
   const { cluster, clusterStore, viewStore } = useStores()
   const { run } = useRequest('notice')
   const { perform } = usePerform('notice')
-  const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
+  const { world, recent } = useFrameStore(clusterStore, (state) => state, logRestMs)
   const busyText = useStore(busyStoreOf(cluster))
   // Present has no header, where Share usually is.
   const isPresenting = useStore(viewStore, ({ route }) => route.isPresenting)
@@ -87,7 +87,9 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
   // A lesson that has not shown logs and terms yet doesn't offer them.
   const hasLogs = parts.has('logs') && parts.has('terms')
   const boardOffers = hasLogs ? offersOf(boardActions, { isChaosRunning: false }) : []
-  const groups = whatIfMenus[name]({ world, parts, selection }).filter((group) => group.length > 0)
+  const groups = whatIfMenus[name]({ world, recent, parts, selection }).filter(
+    (group) => group.length > 0,
+  )
   return (
     <>
       {groups.map((group, place) => (

@@ -175,6 +175,14 @@ describe('What if…', () => {
     expect(location.hash).toBe('#/demo/figure-8/7')
   })
 
+  it('writes as a client that has no open command', async () => {
+    const app = await openAt('partition', 2)
+    await app.press('What if…')
+    await choose(app, 'Write', 'Write x=3 at S1')
+    await seesTexts('[data-client=B] code', ['put x=3'])
+    expect(textsOf('[data-client=A] code')).toEqual(['put x=2'])
+  })
+
   it('begins at the slide, also while the motion to it is under way', async () => {
     const { marks } = await makeDemoDeck(findDemo('election')!)
     const app = await openInMotion()

@@ -1,7 +1,8 @@
-import { get } from '../../../core/lib/persistent-map'
+import { entries, get } from '../../../core/lib/persistent-map'
 import { entriesOf } from '../../../core/raft/index'
 import { operationIn } from '../../../core/server/execute'
 import { leaderOf, logOf } from '../../../core/world/queries'
+import type { RecentState } from '../../../core/world/recent-steps'
 import type { Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
@@ -11,12 +12,13 @@ import { lastWrittenKey } from '../../actions/command-target'
 import { itemForSelected, type SelectedAction } from '../../actions/selected-server'
 import { isLeader } from '../../actions/server-actions'
 import type { Parts } from '../../parts/picture-context'
+import { scenarioCommands } from '../../picture/commands/client-requests'
 
 interface WhatIfItem extends Pick<Offer, 'label' | 'whyNot' | 'requests'> {
   readonly note?: string | undefined
 }
 
-interface MenuSubject {
+interface MenuSubject extends Pick<RecentState, 'recent'> {
   readonly world: World
   readonly parts: Parts
   readonly selection: Selection | null
@@ -27,10 +29,10 @@ type Groups = readonly (readonly WhatIfItem[])[]
 
 /** The four menus of a “what if”, in groups. They name no part of the picture that is hidden. */
 export const whatIfMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = {
-  Write: ({ world, parts }) => [
+  Write: ({ world, recent, parts }) => [
     toEachLeader(world, parts, `Write x=${newValue(world)}`, (server) => {
       const write = { type: 'put', key: 'x', value: newValue(world), isOnce: true } as const
-      return { ...write, server, mode: null, as: clientIn(world) }
+      return { ...write, server, mode: null, as: freeClient({ world, recent }) }
     }),
   ],
   Crash: (subject) => [
@@ -50,7 +52,7 @@ export const whatIfMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Gr
     const key = lastWrittenKey(world)
     return [
       toEachLeader(world, parts, `Read ${key}`, (server) => {
-        return { type: 'get', key, server, mode: null, as: clientIn(world) }
+        return { type: 'get', key, server, mode: null, as: freeClient(subject) }
       }),
       parts.has('timers') ? [onSelected('timeOut', subject)] : [],
     ]
@@ -99,12 +101,18 @@ function toEachLeader(
 }
 
 /**
- * The scenario's client A, whom the visitor has met and who has a session, or else the page's own. No earlier command has
- * the number of this event as its serial number.
+ * The first of the scenario's clients A, B… that has a session and no open command. Null is the page's own client, which
+ * may have several. No earlier command has the number of this event as its serial number.
  */
-function clientIn(world: World): { readonly client: string; readonly serial: number } | null {
-  const hasSession = Object.values(world.servers).some(
-    ({ server }) => server !== null && get(server.store.sessions, 'A') !== undefined,
-  )
-  return hasSession ? { client: 'A', serial: world.count + 1 } : null
+function freeClient(
+  state: Pick<MenuSubject, 'world' | 'recent'>,
+): { readonly client: string; readonly serial: number } | null {
+  const { servers, count } = state.world
+  const waiting = scenarioCommands(state).filter(({ result }) => result === null)
+  const client = Object.values(servers)
+    .flatMap(({ server }) => (server === null ? [] : [...entries(server.store.sessions)]))
+    .map(([name]) => name)
+    .toSorted()
+    .find((name) => /^[A-Z]$/u.test(name) && !waiting.some((each) => each.client === name))
+  return client === undefined ? null : { client, serial: count + 1 }
 }
