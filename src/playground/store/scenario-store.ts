@@ -1,7 +1,8 @@
 import { createStore } from 'zustand/vanilla'
 
+import { count } from '../../core/explain/words'
 import { RequestError } from '../../core/lib/request-error'
-import { isTooLong, limits } from '../../runtime/scenario/language/words'
+import { isTooLong, limits, linesOf } from '../../runtime/scenario/language/words'
 
 /** A scenario's text, and the name of its file without `.raft`. */
 export interface Draft {
@@ -39,6 +40,23 @@ export const scenarioStore = createStore<ScenarioText>(() => ({
 export function allDrafts({ text, drafts, otherDrafts }: ScenarioText): readonly Draft[] {
   const all = [...drafts, ...otherDrafts.filter((each) => each.text !== text)]
   return all.filter((each, i) => all.findIndex((other) => other.text === each.text) === i)
+}
+
+/** The typed texts that have a step, beginning with the one in the editor. */
+export function lessonDrafts(state: ScenarioText): readonly Draft[] {
+  const { name, text, isTyped } = state
+  const typed = allDrafts(isTyped ? { ...state, drafts: [{ name, text }, ...state.drafts] } : state)
+  return typed.filter((draft) => /^[ \t]*say\s/mu.test(draft.text))
+}
+
+/** A draft's title, or else its name. The text isn't parsed, because a draft may have errors. */
+export function draftTitle({ name, text }: Draft): string {
+  return /^[ \t]*title[ \t]+"([^"\n]+)"/mu.exec(text)?.[1] ?? name
+}
+
+/** What a list calls a draft. The length tells apart those with the same title. */
+export function draftLabel(draft: Draft): string {
+  return `${draftTitle(draft)}, ${count(linesOf(draft.text).length, 'line')}`
 }
 
 /**

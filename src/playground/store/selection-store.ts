@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { StageView, Selection } from '../../runtime/recording/shared-run'
-import type { Page, Route } from '../../route'
+import type { Page, Route, StepLabel } from '../../route'
 import type { Conversation } from '../debug/debugger'
 
 export type { Selection } from '../../runtime/recording/shared-run'
@@ -77,6 +77,8 @@ export interface ViewState {
   readonly speech: Speech
   /** The names of the lessons that were finished, and solved questions as `lesson/step`. */
   readonly lessonsDone: readonly string[]
+  /** The step at which each lesson of the course was left. Null if it is to begin again. */
+  readonly lessonSteps: Readonly<Record<string, StepLabel | null>>
 }
 
 /** The time bar offers `step` and `message`. Demos, links and frames also choose the other two. */
@@ -111,6 +113,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     hasKeys: true,
     speech: 'milestones',
     lessonsDone: [],
+    lessonSteps: {},
     ...initial,
   }))
 }

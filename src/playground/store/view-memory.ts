@@ -39,6 +39,7 @@ export function recallPage(site: string, isGreeted: boolean): Page {
 export function keepView(store: ViewStore, site: string): void {
   const view = openStored(storageKeys.view, site)
   const folds = openStored(storageKeys.folds, site)
+  const steps = openStored(storageKeys.lessonSteps, site)
   const progress = openStoredWork(
     storageKeys.progress,
     { what: () => 'your progress in the course', file: (names) => jsonFile(names, 'progress') },
@@ -60,8 +61,9 @@ export function keepView(store: ViewStore, site: string): void {
     saveProgress(stored.lessonsDone ?? [])
     const state = store.getState()
     const lessonsDone = currentNames(progress.read('done') ?? [])
+    const lessonSteps = steps.read('stopped') ?? {}
     isLoading = true
-    store.setState({ ...changedPreferences(state, stored), lessonsDone })
+    store.setState({ ...changedPreferences(state, stored), lessonsDone, lessonSteps })
     isLoading = false
   }
 
@@ -71,6 +73,7 @@ export function keepView(store: ViewStore, site: string): void {
   load()
   view.subscribe(load)
   progress.subscribe(load)
+  steps.subscribe(load)
   store.subscribe((state, before) => {
     if (isLoading) return
     const { route, lessonsDone, unfolded } = state
@@ -80,6 +83,8 @@ export function keepView(store: ViewStore, site: string): void {
     if (state.grain !== before.grain && !hasOwnRun(route))
       openStored(storageKeys.grain, site).write('chosen', state.grain)
     saveProgress(lessonsDone.filter((name) => !before.lessonsDone.includes(name)))
+    for (const [name, step] of Object.entries(state.lessonSteps))
+      if (step !== before.lessonSteps[name]) steps.write('stopped', { [name]: step })
     for (const id of foldIds) {
       const isOpen = unfolded.includes(id)
       if (isOpen !== before.unfolded.includes(id)) folds.write('open', { [id]: isOpen })

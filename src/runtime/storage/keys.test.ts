@@ -54,6 +54,14 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     merged: ['terms', 'test', 'workshop/election'],
     partlyDamaged: [[{}, 'terms'], ['terms']],
   },
+  lessonSteps: {
+    key: 'raft-steps/stopped',
+    siteKey: `raft-steps/${site}stopped`,
+    a: { terms: 3, timing: 'crash' },
+    b: { timing: 'sliders' },
+    merged: { terms: 3, timing: 'sliders' },
+    partlyDamaged: [{ terms: {}, timing: 'crash' }, { timing: 'crash' }],
+  },
   grain: {
     key: 'raft-grain/chosen',
     siteKey: `raft-grain/${site}chosen`,

@@ -34,6 +34,8 @@ export const storageKeys = {
   view: perSite('raft-view', schemas.view, byField),
   /** Under `done`: the lessons, workshop tasks and test that are finished, the solved questions as `lesson/step`, and `lesson:read` for a last step that was reached. */
   progress: work(perSite('raft-progress', schemas.listOf(v.string()), union)),
+  /** Under `stopped`: the label of the step at which each lesson of the course was left. Writing null forgets one. */
+  lessonSteps: perSite('raft-steps', schemas.recordOf(schemas.stepLabel), byField),
   /** Under `chosen`: what Back and Next move by in this tab. */
   grain: { ...perSite('raft-grain', v.string(), replace), area: 'session' as const },
   /** Under `open`: whether each fold is open, by its id. */

@@ -47,6 +47,8 @@ export const view = v.looseObject({
   unfolded: field(listOf(v.string())),
 })
 
+export const stepLabel = v.nullable(v.union([v.string(), v.pipe(v.number(), v.integer())]))
+
 export const examSeed = v.union([
   v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999)),
   v.custom<`b${number}`>((seed) => typeof seed === 'string' && /^b\d{1,9}$/u.test(seed)),

@@ -7,13 +7,14 @@ import { createDebugStore, type DebugStore } from '../../playground/store/debug-
 import { navigate } from '../../playground/store/navigate'
 import type { Stores as RunStores } from '../../playground/store/new-branch'
 import type { SavedPages } from '../../playground/store/saved/saved-pages'
-import { lessonPage } from '../../route'
+import { lessonPage, type Page } from '../../route'
 import { dropForeignSelection } from '../../playground/store/selection-of-branch'
 import {
   createViewStore,
   type ViewStore,
   type ViewState,
 } from '../../playground/store/selection-store'
+import { useFrameStore } from './use-frame-store'
 
 /** The stores that components read, and the cluster that takes their requests. */
 export interface Stores extends RunStores {
@@ -54,6 +55,12 @@ export function useStores(): Stores {
 export function useOpenLesson(): (name: string | null) => void {
   const { viewStore } = useStores()
   return (name) => navigate(viewStore, lessonPage(name))
+}
+
+/** Returns a function that gives the page of a lesson at the step where the reader has left it. */
+export function useResumedLesson(): (name: string) => Page {
+  const steps = useFrameStore(useStores().viewStore, ({ lessonSteps }) => lessonSteps)
+  return (name) => lessonPage(name, steps[name])
 }
 
 /** Creates the stores that the components read. */

@@ -1,7 +1,8 @@
 import { speed } from '../../../core/explain/words'
-import { formatRoute, lessonPage, sections } from '../../../route'
+import { navigate } from '../../../playground/store/navigate'
+import { formatRoute, sections } from '../../../route'
 import { firstPerMille } from '../../../runtime/cluster/speeds'
-import { useOpenLesson, useStores } from '../../parts/stores'
+import { useResumedLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
 import { HeroStage } from '../../picture/stage/world/HeroStage'
@@ -57,10 +58,11 @@ function Headline({ firstRun }: FirstRunProps) {
 
 /** Both steps have the same button, and it is never `disabled`, so that it keeps the keyboard's focus. */
 function Ways({ firstRun }: FirstRunProps) {
-  const openLesson = useOpenLesson()
+  const { viewStore } = useStores()
+  const lesson = useResumedLesson()(firstLesson.name)
   const { isReplaced, canCrash, crashLeader } = firstRun
   function onClick(): void {
-    if (isReplaced) openLesson(firstLesson.name)
+    if (isReplaced) navigate(viewStore, lesson)
     else crashLeader()
   }
   return (
@@ -74,7 +76,7 @@ function Ways({ firstRun }: FirstRunProps) {
         {isReplaced ? firstLesson.title : 'Crash the leader'}
       </button>
       <p className={styles.ways}>
-        <a href={isReplaced ? sections.Learn : formatRoute(lessonPage(firstLesson.name))}>
+        <a href={isReplaced ? sections.Learn : formatRoute(lesson)}>
           {isReplaced ? 'See all the lessons' : firstLesson.title}
         </a>
         <a href={sections.Demos}>See the demos</a>

@@ -45,6 +45,17 @@ const states = () =>
 const waysOn = () => textsOf('main h2 + p + div > *')
 
 describe('the final test', () => {
+  it('is found under Learn once it is finished, also after another one was begun', async () => {
+    answerEarlier('++-+++++++++')
+    const [asked = expect.unreachable()] = examQuestions('b7')
+    openResponses('b7').respond(asked, asked.question.answers[0] ?? expect.unreachable())
+    const app = await openSlides('#/learn', { view: { lessonsDone: ['test'] } })
+    await sees('You have finished')
+    expect(textsOf('[aria-label="Test yourself"] ol + p a')).toEqual(['Test 5: 11 of 12 right'])
+    await app.press(/^Test 5/u)
+    await arrivesAt('#/learn/test-5')
+  })
+
   it('counts only right answers, and continues at the first open question', async () => {
     const app = await openSlides('#/learn/test-5')
     await sees('The final test')

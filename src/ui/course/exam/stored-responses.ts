@@ -1,3 +1,5 @@
+import * as v from 'valibot'
+
 import {
   answerIds,
   answerTo,
@@ -9,6 +11,7 @@ import {
 import { answerWords, type Answer } from '../../../deck/lesson'
 import { idsOfWords } from '../../../course/lesson/published-answers'
 import { storageKeys } from '../../../runtime/storage/keys'
+import { examSeed } from '../../../runtime/storage/schemas'
 import { openStored } from '../../../runtime/storage/stored'
 import { openStoredWork } from '../../../runtime/storage/stored-work'
 
@@ -65,6 +68,28 @@ function answerSheet(seed: ExamSeed, responses: Responses): File {
     return `\n${i + 1}. ${asked.question.text}\n${given}\n`
   })
   return new File([`Raft, test ${seed}\n`, ...paragraphs], `test-${seed}.txt`)
+}
+
+interface FinishedTest {
+  readonly seed: ExamSeed
+  readonly right: number
+  readonly questions: number
+}
+
+/** The tests that have a stored answer to every question. */
+export function finishedTests(): readonly FinishedTest[] {
+  const names = new Set([
+    ...openStored(storageKeys.examAnswers).names(),
+    ...openStored(storageKeys.examWords).names(),
+  ])
+  return [...names].toSorted().flatMap((name) => {
+    const seed = name.startsWith('b') ? name : Number(name)
+    if (!v.is(examSeed, seed)) return []
+    const responses = openResponses(seed).read()
+    const given = examQuestions(seed).map((asked) => answerTo(asked, responses))
+    const right = given.filter((answer) => answer?.isRight === true).length
+    return given.includes(null) ? [] : { seed, right, questions: given.length }
+  })
 }
 
 /** The seed of the test that was answered last, or else a new one. */

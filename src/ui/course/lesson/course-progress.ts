@@ -1,15 +1,16 @@
-import { useEffect, useEffectEvent } from 'react'
+import { useEffect, useEffectEvent, useRef } from 'react'
 
 import { stepLabel, type Lesson } from '../../../deck/lesson'
-import { outline, progressName, requiredPart } from '../../../course/lesson/outline'
-import { isLinked, type Position } from '../../../route'
+import { outline, progressName, requiredPart, shortLesson } from '../../../course/lesson/outline'
+import { practiceOf } from '../../../course/practice/practice'
+import { ending, isLinked, type Position } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
 /**
  * Stores the learner's progress in a lesson, and returns the steps whose question was solved in this visit or in an
  * earlier one. The questions are still asked in each visit. A lesson is done once all are solved and its last step was
- * reached, in either order and in any visit.
+ * reached, in either order and in any visit. Practice is done with its question.
  */
 export function useLessonProgress(
   name: string,
@@ -25,17 +26,37 @@ export function useLessonProgress(
   const required = requiredPart(name, lesson)
   const isSolved = unsolvedSteps(required, solved).length === 0
   const isAtEnd = now.step >= required.steps.length
-  const isFinished = isSolved && (isAtEnd || stored.includes(readMark))
+  const isRead = isAtEnd || stored.includes(readMark) || practiceOf(name) !== null
+  const isFinished = isSolved && isRead
   const isDone = lesson.goal === null ? isFinished : now.isPuzzleSolved
-  const keepsSteps =
-    lesson.goal === null &&
-    outline.some(({ files, extras }) => [...files, ...extras].includes(name))
+  const keepsSteps = lesson.goal === null && isInCourse(name)
+  useStoppedStep(name, lesson, keepsSteps ? now.step : null)
   useProgressMarks([
     ...(keepsSteps ? now.solved.map(markOf) : []),
     ...(keepsSteps && isAtEnd && !isSolved ? [readMark] : []),
     ...(isDone && !isLinked(name) ? [progressName(name)] : []),
   ])
   return solved
+}
+
+function isInCourse(name: string): boolean {
+  return (
+    name === shortLesson ||
+    outline.some(({ files, extras }) => [...files, ...extras].includes(name))
+  )
+}
+
+/** Stores the step to which the reader returns, unless `step` is null. After its closing slide, a lesson begins again. */
+function useStoppedStep(name: string, lesson: Lesson, step: number | null): void {
+  const { viewStore } = useStores()
+  // A teacher's link opens the first step, and a mere look at that must not forget the reader's own.
+  const lastStep = useRef(1)
+  useEffect(() => {
+    if (step === null || step === lastStep.current) return
+    lastStep.current = step
+    const label = step === 1 || step === ending ? null : stepLabel(lesson, step)
+    viewStore.setState(({ lessonSteps }) => ({ lessonSteps: { ...lessonSteps, [name]: label } }))
+  }, [viewStore, name, lesson, step])
 }
 
 /** Adds these marks to the stored progress, unless it has them. */

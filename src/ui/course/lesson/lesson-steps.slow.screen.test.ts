@@ -1,6 +1,8 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
+import { courseLesson } from '../../../course/lesson/course-text'
+import { lessonWords } from '../../../course/testing/lesson-words'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
 import { titleOfRun } from '../../../playground/store/title-of-run'
@@ -422,6 +424,15 @@ describe('the course', () => {
     const last = await openLesson('practice-majority-3', 99)
     await last.press('Another question')
     await arrivesAt('#/learn/practice-majority-4')
+  })
+
+  it('counts practice as done with its right answer', async () => {
+    const name = 'practice-majority-3'
+    const app = await openLesson(name)
+    await says(/./u)
+    expect(app.viewStore.getState().lessonsDone).toEqual([])
+    await app.press(lessonWords(courseLesson(name)).right(1), questionForm())
+    await waitFor(() => expect(app.viewStore.getState().lessonsDone).toEqual(['practice-majority']))
   })
 
   it('explains its words, in a sentence and in the glossary', async () => {

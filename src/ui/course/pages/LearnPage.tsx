@@ -1,15 +1,17 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { ending, formatRoute, lessonLink, lessonPage } from '../../../route'
+import { ending, formatRoute, lessonLink } from '../../../route'
 import { chapters, readLesson, type Chapter } from '../../../course/lesson/course'
 import { kindOf, progressName, shortLesson } from '../../../course/lesson/outline'
 import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
 import { navigate } from '../../../playground/store/navigate'
-import { useStores } from '../../parts/stores'
+import { useResumedLesson, useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './CourseList.module.css'
 import { GlossaryDialog } from '../lesson/Glossary'
 import { Card, DoneMark, ListPage, ListSection, useDone } from './CourseList'
 import { MomentPicture, type CardMoment } from './MomentPicture'
+import { FinishedTests, LessonDrafts } from './OwnWork'
 
 /** The numbers of the chapters that end a sitting. */
 const breaks = chapters.flatMap(({ endsSitting }, i) => (endsSitting ? [i + 1] : []))
@@ -41,7 +43,7 @@ export function LearnPage() {
         it.
       </p>
       <div className={styles.actions}>
-        <StartButtons isNew={finished === 0} next={next} />
+        <StartButtons hasFinishedAny={finished > 0} next={next} />
         <button type="button" className="btn" onClick={() => setHasGlossary(true)}>
           Glossary
         </button>
@@ -57,11 +59,13 @@ export function LearnPage() {
         <a href={formatRoute({ page: 'figure2', line: null })}>Figure 2: all the rules</a>
         <a href={formatRoute({ page: 'wholeCourse' })}>The whole course as one page</a>
       </p>
+      <LessonDrafts />
       {sections(true)}
       <ListSection
         prefix="The end of the core:"
         title="Test yourself"
         about="Can you say what each rule is for?"
+        footer={done.includes('test') && <FinishedTests />}
       >
         {finalPages.map(pageCard)}
       </ListSection>
@@ -77,30 +81,43 @@ export function LearnPage() {
   )
 }
 
-/** The dark button is the short lesson for a newcomer, and the course for a learner who has begun it. */
-function StartButtons({
-  isNew,
-  next,
-}: {
-  readonly isNew: boolean
+interface StartButtonsProps {
+  /** Whether a lesson of the core is finished. */
+  readonly hasFinishedAny: boolean
   readonly next: string | undefined
-}) {
+}
+
+/** The dark button is the short lesson for a newcomer, and the course for a learner who has finished that or begun the course. */
+function StartButtons({ hasFinishedAny, next }: StartButtonsProps) {
   const { viewStore } = useStores()
+  const resumed = useResumedLesson()
+  const steps = useFrameStore(viewStore, ({ lessonSteps }) => lessonSteps)
+  const hasBegun = hasFinishedAny || (next !== undefined && steps[next] != null)
+  const isNew = !useDone().includes(shortLesson) && !hasBegun
   function openLesson(name: string): void {
+    // The lesson that was open last still has its answers.
     const { lesson } = viewStore.getState().lastPages
     const isBegun = lesson?.page === 'lesson' && lesson.name === name && lesson.step !== ending
-    navigate(viewStore, isBegun ? lesson : lessonPage(name))
+    navigate(viewStore, isBegun ? lesson : resumed(name))
   }
-  const button = (label: string, name: string, isMain: boolean) => (
-    <button type="button" className={isMain ? 'btn ink' : 'btn'} onClick={() => openLesson(name)}>
-      {label}
-    </button>
-  )
   return (
     <>
-      {button('Raft in 15 minutes', shortLesson, isNew)}
-      {next !== undefined &&
-        button(isNew ? 'Start the course' : 'Continue the course', next, !isNew)}
+      <button
+        type="button"
+        className={isNew ? 'btn ink' : 'btn'}
+        onClick={() => openLesson(shortLesson)}
+      >
+        Raft in 15 minutes <DoneMark mark={shortLesson} />
+      </button>
+      {next !== undefined && (
+        <button
+          type="button"
+          className={isNew ? 'btn' : 'btn ink'}
+          onClick={() => openLesson(next)}
+        >
+          {hasBegun ? 'Continue the course' : 'Start the course'}
+        </button>
+      )}
     </>
   )
 }
@@ -113,18 +130,19 @@ interface ChapterSectionProps {
 
 function ChapterSection({ chapter, number, next }: ChapterSectionProps) {
   const { title, about, isCore, files, practice } = chapter
+  const resumed = useResumedLesson()
   const lessons = files.map((file) => ({ ...readLesson(file), name: file.name }))
   return (
     <ListSection
       prefix={isCore ? `${number}.` : 'Optional:'}
       title={title}
       about={`${about} About ${lessons.reduce((sum, { minutes }) => sum + minutes, 0)} minutes.`}
-      footer={chapterFooter(chapter, number)}
+      footer={<ChapterFooter chapter={chapter} number={number} />}
     >
       {lessons.map(({ name, ...lesson }) => (
         <Card
           key={name}
-          href={lessonLink(name)}
+          href={formatRoute(resumed(name))}
           mark={name}
           note={`${kindOf(name)} · ${lesson.minutes} min`}
           title={lesson.title}
@@ -140,7 +158,9 @@ function ChapterSection({ chapter, number, next }: ChapterSectionProps) {
   )
 }
 
-function chapterFooter({ extras, summary, endsSitting }: Chapter, number: number) {
+function ChapterFooter({ chapter, number }: Omit<ChapterSectionProps, 'next'>) {
+  const { extras, summary, endsSitting } = chapter
+  const resumed = useResumedLesson()
   return (
     <>
       {extras.length > 0 && (
@@ -148,7 +168,7 @@ function chapterFooter({ extras, summary, endsSitting }: Chapter, number: number
           If you want more:
           {extras.map((file) => (
             <span key={file.name}>
-              <a href={lessonLink(file.name)}>
+              <a href={formatRoute(resumed(file.name))}>
                 {kindOf(file.name)}: {readLesson(file).title}
               </a>{' '}
               <DoneMark mark={file.name} />

@@ -2,6 +2,7 @@ import { createElement } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
 import { chapters } from '../../../course/lesson/course'
+import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { controlScrolling, replaceGlobal } from '../../app/testing/browser-outputs'
 import { controls, openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-page'
@@ -83,6 +84,25 @@ describe('the list of lessons', () => {
     await arrivesAt('#/learn/majority')
     await app.user.click(find('a', cardOf('Who grants a vote?')))
     await arrivesAt(/^#\/learn\/practice-vote-[1-9]\d{0,3}$/u)
+  })
+
+  it('marks the 15 minutes as done, and then offers the course first', async () => {
+    await openList(['in-15-minutes'])
+    expect(actions()).toEqual(['Raft in 15 minutes done', 'Start the course', 'Glossary'])
+    expect(textsOf('button.ink')).toEqual(['Start the course'])
+  })
+
+  it('lists the drafts of lessons by title, and opens them in the editor', async () => {
+    const votes = 'title "Votes"\ncluster S1\nsay "One."'
+    for (const text of [votes, 'cluster S1', 'title "Logs"\nsay "Unfinished']) {
+      openScenario('', 'my-lesson')
+      editScenario(text)
+    }
+    const app = await openList([])
+    expect(textOf()).toContain('Your drafts: Logs, 2 lines Votes, 3 lines 1. The problem')
+    await app.press(/^Votes/u)
+    await arrivesAt('#/edit')
+    expect(scenarioStore.getState().text).toBe(votes)
   })
 
   it('says where to stop between sittings', async () => {

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'react'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { count } from '../../../core/explain/words'
-import { linesOf } from '../../../runtime/scenario/language/words'
 import { chapters, lessonFiles, readLesson } from '../../../course/lesson/course'
 import {
   allDrafts,
+  draftLabel,
+  draftTitle,
   openDraft,
   openScenario,
   openScenarioFile,
@@ -59,7 +59,7 @@ export function ScenarioFiles() {
         <WriteRun attempt={attempt} />
         {latest !== undefined && (
           <button type="button" className={controls.small} onClick={() => openDraft(latest)}>
-            My draft of {latest.name}
+            My draft of {draftTitle(latest)}
           </button>
         )}
       </div>
@@ -106,9 +106,9 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
       ))}
       {drafts.length > 0 && (
         <optgroup label="Your drafts">
-          {drafts.map(({ name, text }, i) => (
-            <option key={text} value={i}>
-              {name}, {count(linesOf(text).length, 'line')}
+          {drafts.map((draft, i) => (
+            <option key={draft.text} value={i}>
+              {draftLabel(draft)}
             </option>
           ))}
         </optgroup>
