@@ -7,7 +7,7 @@ import type { Cluster } from '../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../runtime/cluster/simulated/simulated-cluster'
 import type { Statement } from '../runtime/scenario/language/syntax'
 import { scenarioHeader } from '../runtime/scenario/run/first-world'
-import { startScenario, type RunningScenario } from '../runtime/scenario/run/run'
+import { startScenario, type RunningScenario } from '../runtime/scenario/run/start-scenario'
 import type { Cue, Deck, DeckPoint, DeckRecording, Slide } from './deck'
 import { isRewind, movesPicture, type Lesson } from './lesson'
 

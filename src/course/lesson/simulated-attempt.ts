@@ -4,7 +4,7 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import type { Request } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
-import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
+import { startScenario, type RunningScenario } from '../../runtime/scenario/run/start-scenario'
 import type { Goal, Lesson } from '../../deck/lesson'
 import { progressIn, type Progress } from './puzzle'
 

@@ -9,7 +9,7 @@ import {
   type Question,
 } from '../../deck/lesson'
 import { scenarioHeader } from '../../runtime/scenario/run/first-world'
-import { startScenario } from '../../runtime/scenario/run/run'
+import { startScenario } from '../../runtime/scenario/run/start-scenario'
 
 export interface StepLength {
   readonly step: LessonStep

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { parseScenario } from '../language/parse'
 import { scenarioHeader } from '../run/first-world'
-import { startScenario } from '../run/run'
+import { startScenario } from '../run/start-scenario'
 import { headOf } from './from-run-head'
 import { createTextWriter } from './from-run-texts'
 

@@ -6,7 +6,8 @@ import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import { parseScenario } from '../language/parse'
 import { scenarioHeader } from './first-world'
 import { complaintAbout } from './observe'
-import { runScenario, startScenario } from './run'
+import { runScenario } from './run'
+import { startScenario } from './start-scenario'
 
 const head = 'cluster S1 S2 S3\nseed 1\ntimeout S1\nsettle\nput A x=1 @S1\nincr B n=5 @S1\nsettle\n'
 

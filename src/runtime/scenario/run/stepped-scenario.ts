@@ -2,7 +2,8 @@ import type { Cluster } from '../../cluster/cluster'
 import { isAction } from '../language/keywords'
 import type { ScenarioLine, Scenario } from '../language/syntax'
 import type { ScenarioError } from '../language/reading'
-import { runScenario, type ScenarioGate, type ShowEvent } from './run'
+import { runScenario, type ScenarioGate } from './run'
+import type { ShowEvent } from './start-scenario'
 
 /** The progress of a scenario. */
 export interface SteppedState {

@@ -2,7 +2,7 @@ import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { World } from '../../../core/world/world'
 import type { Scenario } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
-import { startScenario } from '../run/run'
+import { startScenario } from '../run/start-scenario'
 
 /** Plays a lesson line by line, without a deck, and returns the world at each of its first `count` steps. */
 export async function lessonMoments(scenario: Scenario, count = Infinity): Promise<World[]> {
