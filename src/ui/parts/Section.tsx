@@ -45,11 +45,6 @@ export function Fields({ of, className = styles.fields, untranslated }: FieldsPr
   )
 }
 
-/** Shows why a request failed, beside the control that sent it. */
-export function Problem({ text }: { readonly text: string | null }) {
-  return text === null ? null : <p className={styles.problem}>{text}</p>
-}
-
 /** A term's number on its colour, after the words in `children`. */
 export function TermChip({
   term,

@@ -9,7 +9,7 @@ import { attributesOf, becomes, one, rowsOf, seesTexts, textsOf } from '../app/t
 import { CopyLink } from './CopyLink'
 import { Dial } from './Dial'
 import { lazy, Region } from './Region'
-import { Problem } from './Section'
+import { Problem } from './Problem'
 import { Tabs } from './Tabs'
 import { useRequest } from './use-request'
 

@@ -2,7 +2,7 @@ import { useId, useMemo, useState } from 'react'
 
 import { grouped } from '../../../core/explain/words'
 import type { Timing } from '../../../runtime/sim/timing/elections'
-import { Problem } from '../../parts/Section'
+import { Problem } from '../../parts/Problem'
 import { useScene } from '../scene/SceneProvider'
 import styles from './Timing.module.css'
 import { TimingChart } from './TimingChart'

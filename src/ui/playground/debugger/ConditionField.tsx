@@ -2,7 +2,7 @@ import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import type { World } from '../../../core/world/world'
 import controls from '../../parts/Controls.module.css'
-import panel from '../../parts/Panel.module.css'
+import problemStyles from '../../parts/Problem.module.css'
 import { keyOf } from '../../parts/pressed-key'
 import { Fields } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -48,7 +48,10 @@ export function ConditionField({ text, onChange }: ConditionFieldProps) {
           }}
         />
       </div>
-      <p id="condition-hint" className={hint.isWrong ? panel.problem : `kicker ${styles.hint}`}>
+      <p
+        id="condition-hint"
+        className={hint.isWrong ? problemStyles.problem : `kicker ${styles.hint}`}
+      >
         {hint.sentence}
       </p>
       <ConditionHelp />

@@ -15,7 +15,7 @@ import {
 import { messageTypes, roles } from '../../../runtime/recording/breakpoint-code'
 import { breakpointActions } from '../../actions/debugger-actions'
 import controls from '../../parts/Controls.module.css'
-import { Problem } from '../../parts/Section'
+import { Problem } from '../../parts/Problem'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { ConditionField } from './ConditionField'

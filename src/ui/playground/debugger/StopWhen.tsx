@@ -16,9 +16,8 @@ import { timeActions } from '../../actions/time-actions'
 import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { CloseButton } from '../../parts/Icon'
-import panel from '../../parts/Panel.module.css'
 import { Region, lazy } from '../../parts/Region'
-import { Problem } from '../../parts/Section'
+import { Problem } from '../../parts/Problem'
 import { useStores, type Stores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './StopWhen.module.css'
@@ -126,7 +125,7 @@ function StopItem({ stop, until, onSwitch, onRemove }: StopItemProps) {
       ) : (
         <CloseButton className={styles.remove} label={`Remove: ${words}`} onClick={onRemove} />
       )}
-      {wrong !== null && <p className={panel.problem}>It never holds. {wrong}</p>}
+      {wrong !== null && <Problem text={`It never holds. ${wrong}`} />}
     </li>
   )
 }

@@ -16,7 +16,8 @@ import { eventActions, eventMessageActions } from '../../actions/event-actions'
 import { usePerform } from '../../actions/use-perform'
 import { PanelHead } from '../../parts/PanelHead'
 import panel from '../../parts/Panel.module.css'
-import { Fields, Problem, Section, TermChip } from '../../parts/Section'
+import { Problem } from '../../parts/Problem'
+import { Fields, Section, TermChip } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { MessageBody } from '../../picture/message-card/MessageBody'
@@ -94,7 +95,7 @@ function Told({ seen, hasRules }: { readonly seen: SeenEvent; readonly hasRules:
       {more > 0 && <p className={panel.note}>And {more} more messages in the same step.</p>}
       {hasRules && <ChangesSection seen={seen} />}
       <SentSection seen={seen} />
-      {applied.divergence !== null && <p className={panel.problem}>{applied.divergence}</p>}
+      <Problem text={applied.divergence} />
     </>
   )
 }

@@ -15,7 +15,7 @@ import {
 import { FilePicker } from '../../parts/files/FilePicker'
 import controls from '../../parts/Controls.module.css'
 import { CopyLink } from '../../parts/CopyLink'
-import { Problem } from '../../parts/Section'
+import { Problem } from '../../parts/Problem'
 import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'

@@ -2,7 +2,7 @@ import { useState } from 'react'
 
 import { RequestError } from '../../../core/lib/request-error'
 import { demoIn, linkQuery } from '../../../route'
-import { Problem } from '../../parts/Section'
+import { Problem } from '../../parts/Problem'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './EmbedCode.module.css'

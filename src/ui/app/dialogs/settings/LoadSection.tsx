@@ -4,7 +4,7 @@ import { offerOf, type Action } from '../../../actions/action'
 import { toolActions, useToolSubject, type ToolSubject } from '../../../actions/tool-actions'
 import { usePerform } from '../../../actions/use-perform'
 import controls from '../../../parts/Controls.module.css'
-import { Problem } from '../../../parts/Section'
+import { Problem } from '../../../parts/Problem'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 

@@ -1,6 +1,6 @@
 import { Fragment, useId } from 'react'
 
-import { Problem } from '../../../parts/Section'
+import { Problem } from '../../../parts/Problem'
 import { useStores } from '../../../parts/stores'
 import { useFrameStore } from '../../../parts/use-frame-store'
 import { useRequest } from '../../../parts/use-request'
