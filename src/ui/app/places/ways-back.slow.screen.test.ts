@@ -12,7 +12,7 @@ import { branchOf } from '../../../playground/testing/saved-tab'
 import { withWhatIf } from '../../../route'
 import { openIndexedDbBranches } from '../../../runtime/adapters/branches-indexeddb'
 import { branchSubjectOf } from '../../actions/debugger-actions'
-import { controls, sees, waitFor, type OpenedApp } from '../testing/open-app'
+import { controls, sees, type OpenedApp } from '../testing/open-app'
 import { arrivesAt, becomes, noticesOf, one, seesTexts, textsOf } from '../testing/read-page'
 import {
   allWritten,
