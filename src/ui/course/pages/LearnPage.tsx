@@ -39,8 +39,7 @@ export function LearnPage() {
         Raft lets several computers act as one that doesn’t fail when one of them does. One short
         story gives you the idea. The numbered chapters start from nothing, and take just under
         three hours with their puzzles, practice and the test. Plan three sittings, with breaks
-        after chapters {breaks.join(' and ')}. You predict what happens, then watch real servers do
-        it.
+        after chapters {breaks.join(' and ')}. You predict what happens, then watch Raft do it.
       </p>
       <div className={styles.actions}>
         <StartButtons hasFinishedAny={finished > 0} next={next} />
