@@ -37,11 +37,11 @@ export async function takeOverLesson(
   tab?: DebugTab,
 ): Promise<void> {
   const { cluster, viewStore, place } = stores
-  // The address must not name a run that a reload would not find.
-  await place?.untilSaving()
   // A slide is a past moment of the lesson's recording.
   if (cluster.state().moment !== null) await cluster.fork()
   cluster.label(cluster.state().live, { name: 'what if' })
+  // The address must not name a run that a reload would not find.
+  await place?.untilSaving()
   viewStore.setState({ selection: null })
   if (viewStore.getState().route.page === 'lesson') showWhatIf(stores, tab)
 }

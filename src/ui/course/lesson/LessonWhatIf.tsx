@@ -34,6 +34,8 @@ export function LessonWhatIf({ player, onLeave }: LessonWhatIfProps) {
   }, [stores, run, lesson, cast])
   function leave(move?: Move): void {
     onLeave()
+    // A key may have shown another event meanwhile.
+    player.cut()
     if (move !== undefined) keysOf(player, player.next).move(move)
   }
   return (

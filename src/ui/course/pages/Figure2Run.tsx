@@ -9,7 +9,7 @@ import { figure2Lines, verdictOf, type Figure2Line } from '../../../course/lesso
 import type { Cue, DeckPoint, Slide } from '../../../deck/deck'
 import { navigate } from '../../../playground/store/navigate'
 import { select, type ViewStore } from '../../../playground/store/selection-store'
-import { firstPosition, formatRoute } from '../../../route'
+import { formatRoute, type Page } from '../../../route'
 import { StepSlider } from '../../controls/time/StepSlider'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
@@ -18,6 +18,7 @@ import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { createDeckPlayer, isMoving, type PositionStore } from '../../player/deck-player'
 import { byPace } from '../../player/keyframes'
 import type { Projector } from '../../player/show-slide'
+import { stepInAddress } from '../../player/step-in-address'
 import { keysOf, usePlayerState, useStarted } from '../../player/use-player'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { Sentence } from '../lesson/Sentence'
@@ -165,18 +166,10 @@ function openStory(view: ViewStore, line: string, recording: Recording) {
   }
 }
 
-/** The step in the page's address. It stands still once another page is open. */
 function positionIn(view: ViewStore, line: string, count: number): PositionStore {
-  let last = firstPosition
-  return {
-    getState() {
-      const { route } = view.getState()
-      if (route.page !== 'figure2Run' || route.line !== line) return last
-      const step = typeof route.step === 'number' ? Math.min(route.step, count) : 1
-      if (step !== last.step) last = { ...last, step }
-      return last
-    },
-    setState: ({ step }) => navigate(view, { page: 'figure2Run', line, step }),
-    subscribe: view.subscribe,
+  function stepOf(page: Page): number | null {
+    if (page.page !== 'figure2Run' || page.line !== line) return null
+    return typeof page.step === 'number' ? Math.min(page.step, count) : 1
   }
+  return stepInAddress(view, stepOf, (_, step) => ({ page: 'figure2Run', line, step }))
 }

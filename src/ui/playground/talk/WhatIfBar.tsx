@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import type { Request } from '../../../core/world/request'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { takeOverLesson } from '../../../playground/store/what-if'
 import { setPresenting } from '../../../playground/store/navigate'
 import { offersOf } from '../../actions/action'
 import { boardActions } from '../../actions/board-actions'
@@ -70,7 +71,8 @@ export function WhatIfBar({ parts, back }: WhatIfBarProps) {
 }
 
 function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts }) {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const stores = useStores()
+  const { cluster, clusterStore, viewStore } = stores
   const { run } = useRequest('notice')
   const { perform } = usePerform('notice')
   const { world, recent } = useFrameStore(clusterStore, (state) => state, logRestMs)
@@ -79,6 +81,11 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
   const isPresenting = useStore(viewStore, ({ route }) => route.isPresenting)
   const selection = useStore(viewStore, (state) => state.selection)
   if (world === null) return null
+  /** The debugger needs an address of the run, which a lesson's step has only once it is taken over. */
+  function inDebugger(show: () => void): void {
+    if (viewStore.getState().route.page !== 'lesson') return show()
+    run(() => takeOverLesson(stores).then(show))
+  }
   function showWholeRun(): void {
     viewStore.setState({ grain: 'substep' })
     setPresenting(viewStore, false)
@@ -113,10 +120,10 @@ function Items({ name, parts }: { readonly name: MenuName; readonly parts: Parts
               key={offer.label}
               label={offer.label}
               whyNot={busyText}
-              onChoose={() => perform(offer)}
+              onChoose={() => inDebugger(() => perform(offer))}
             />
           ))}
-          <MenuItem label="The whole run in detail" onChoose={showWholeRun} />
+          <MenuItem label="The whole run in detail" onChoose={() => inDebugger(showWholeRun)} />
           {isPresenting && (
             <MenuItem label="Share…" onChoose={() => viewStore.setState({ dialog: 'share' })} />
           )}

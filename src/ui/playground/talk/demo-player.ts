@@ -2,21 +2,22 @@ import type { Slide } from '../../../deck/deck'
 import type { Debugger, DebugState } from '../../../playground/debug/debugger'
 import type { DemoDeck, SlideMarks } from '../../../playground/demos/demo-deck'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { withPage } from '../../../playground/store/navigate'
 import type { ViewStore } from '../../../playground/store/selection-store'
 import { eventAt } from '../../../playground/story/timeline/milestones'
 import {
   demoStepIn,
-  firstPosition,
-  linkOf,
+  formatRoute,
+  pageOfRun,
   watchesDemo,
   withDemoStep,
+  type Page,
   type Position,
 } from '../../../route'
 import { frameMs } from '../../../runtime/cluster/task-queue'
 import { projectOnDebugger } from '../../player/debugger-projector'
 import { createDeckPlayer, type DeckPlayer, type PositionStore } from '../../player/deck-player'
 import type { Keyframe } from '../../player/keyframes'
+import { stepInAddress } from '../../player/step-in-address'
 
 /** A demo on a page's debugger. */
 export interface OpenedDemo extends DemoDeck {
@@ -27,26 +28,14 @@ export interface OpenedDemo extends DemoDeck {
 /** The demo of each page that has opened one. */
 export const openedDemos = new WeakMap<Debugger, OpenedDemo>()
 
-/** The step in the address of the demo that is watched. It stands still once another page is open. */
+/** The step in the address of the demo that is watched. */
 export function demoPosition(view: ViewStore, { deck }: OpenedDemo): PositionStore {
-  let last = firstPosition
-  return {
-    getState() {
-      const { route } = view.getState()
-      if (!watchesDemo(route)) return last
-      const step = Math.min(demoStepIn(linkOf(route) ?? '') ?? 1, deck.slides.length)
-      if (step !== last.step) last = { ...last, step }
-      return last
-    },
-    setState({ step }) {
-      const { route } = view.getState()
-      if (route.page !== 'debug' || !watchesDemo(route)) return
-      view.setState((state) =>
-        withPage(state, { ...route, link: withDemoStep(route.link ?? '', step) }),
-      )
-    },
-    subscribe: view.subscribe,
-  }
+  const stepIn = (page: Page) => Math.min(demoStepIn(formatRoute(page)) ?? 1, deck.slides.length)
+  return stepInAddress(
+    view,
+    (page) => (watchesDemo(page) ? stepIn(page) : null),
+    (page, step) => pageOfRun(withDemoStep(formatRoute(page), step)),
+  )
 }
 
 export function createDemoPlayer(

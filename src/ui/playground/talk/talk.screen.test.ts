@@ -283,6 +283,29 @@ describe('What if… in a lesson', () => {
     await says(/cut\. S1 reaches too few others to finish a write\. S[345] can take new ones\.$/u)
   })
 
+  it.each(['The whole run in detail', 'Who can win?'])(
+    'stays in its own run for “%s”, also before an action',
+    async (item) => {
+      const app = await openSlides('#/learn/sessions/end')
+      await app.press('What if…')
+      await app.press('More', await one('[aria-label=Actions]'))
+      await app.press(item)
+      await arrivesAt(/^#\/learn\/sessions\/end\?panel=\w+&try=/u)
+    },
+  )
+
+  it('leads back to the picture of its step, after a key has shown another event', async () => {
+    const app = await openSlides('#/learn/in-15-minutes/second-write')
+    await one('[data-sentence][aria-busy=false]')
+    const event = () => app.cluster.state().moment?.event
+    const ofStep = event()
+    await app.press('What if…')
+    await app.cluster.move('previous')
+    expect(event()).not.toBe(ofStep)
+    await app.press('Back to the lesson')
+    await becomes(event, ofStep)
+  })
+
   it('has the parts that its step shows on request', async () => {
     const app = await openSlides('#/learn/sessions/end')
     await app.press('What if…')
