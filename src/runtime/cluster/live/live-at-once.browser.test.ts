@@ -40,6 +40,24 @@ const fork = () => cluster.load(world)
 const crash = () => cluster.request({ type: 'crash', server: s1, fault: null })
 const pause = () => cluster.request({ type: 'pause' })
 
+it('a disk that is read while a branch begins has what the branch begins with', async () => {
+  await submit(cluster, put)
+  await pause()
+  await cluster.caughtUp()
+  const { recovered } = await cluster.readDisk(s1)
+  const { header } = world
+  const read = new Promise((resolve) =>
+    cluster.subscribe((event) => {
+      if (event.type === 'world' && event.world.header.run !== header.run)
+        queueMicrotask(() => resolve(cluster.readDisk(s1)))
+    }),
+  )
+  await fork()
+  const currentTerm = recovered.type === 'loaded' && recovered.disk.currentTerm
+  expect(currentTerm).toBeGreaterThan(0)
+  expect(await read).toMatchObject({ recovered: { disk: { currentTerm } } })
+})
+
 it('what is asked right before a new cluster does not wait for ever', async () => {
   const [answer] = await Promise.allSettled([cluster.request(put), newCluster(1)])
   expect(answer).toMatchObject({ reason: { message: 'The cluster is starting over.' } })

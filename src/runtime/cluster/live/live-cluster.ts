@@ -84,6 +84,8 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
     },
     worldNow: () => state?.current.run.now() ?? world.at,
     async readDisk(server) {
+      // The disks of a new branch are empty until its servers have written their images.
+      await state?.settled
       if (opened.storage === 'memory')
         return started().current.run.recorder.ask((worker) => worker.readDisk(server))
       const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
