@@ -2,7 +2,7 @@ import { Article } from './pages/article'
 import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
-const whatIf = /#\/demo\/split-vote\?try=/u
+const whatIf = /#\/demo\/split-vote(?:\/2)?\?try=/u
 const question = /^A server asks for votes when its timer runs out/u
 const second = /^No leader sends heartbeats/u
 
@@ -24,7 +24,7 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   expect(await view.axe()).toEqual([])
   await view.button('Back to the demo').click()
   await view.expectSlide(/^Both run out/u)
-  await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
+  await expect(raft.page).toHaveURL(/#\/demo\/split-vote\/3$/u)
   await view.press('PageDown')
   await view.expectSlide(/^Each server has one vote in a term/u)
 
@@ -94,7 +94,7 @@ test('the way back from a “what if” survives reloads, also while it is being
   }
   await view.button('Back to the demo').click()
   await view.expectSlide(second)
-  await expect(raft.page).toHaveURL(/#\/demo\/split-vote$/u)
+  await expect(raft.page).toHaveURL(/#\/demo\/split-vote\/2$/u)
 })
 
 test('a second tab opens a copy of a “what if” by its address', async ({

@@ -101,7 +101,7 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
     canPresent: true,
     part: LessonPage,
     // Lessons and practice questions lead to each other, and either may be opened first.
-    next: [CourseLessonPage, PracticePage],
+    next: [CourseLessonPage, PracticePage, TalkPage],
     draw: ({ name }) => createElement(lessonPart(name), { name }),
   },
   edit: {

@@ -43,10 +43,10 @@ export interface DeckPlayer {
   readonly deck: Deck
   readonly state: () => PlayerState
   readonly subscribe: (listener: () => void) => () => void
-  /** Plays from now on, and keeps its position equal to the store's. Returns a function that stops it for good. */
+  /** Plays from now on, and keeps its position equal to the store's. Returns a function that ends it. */
   readonly start: (store: PositionStore) => () => void
-  /** Resolves once the slide stands still. */
-  readonly untilReady: () => Promise<void>
+  /** Stays at the slide. A motion to it jumps to its end. Resolves once the picture stands still. */
+  readonly stop: () => Promise<void>
   readonly goTo: (step: number) => void
   /** Goes on. A question is not passed unseen: the motion before it is finished instead. Returns false at the last step. */
   readonly next: () => boolean
@@ -118,7 +118,11 @@ export function createDeckPlayer(input: PlayerInput): DeckPlayer {
         actor.stop()
       }
     },
-    untilReady: () => untilResting(actor),
+    stop() {
+      send({ type: 'auto', isAuto: false })
+      if (isMoving(state())) send({ type: 'cut' })
+      return untilResting(actor)
+    },
     goTo,
     next,
     nextOrReveal: () => next() || reveal(),

@@ -62,6 +62,7 @@ type PlayerEvent =
 
 type WayEvent =
   | { readonly type: 'moves'; readonly before: World | null; readonly after: World }
+  | { readonly type: 'pictured' }
   | { readonly type: 'arrived'; readonly before: World | null }
   | { readonly type: 'failed'; readonly failure: string }
 
@@ -72,8 +73,9 @@ const travel = fromCallback<PlayerEvent, PlayerContext>(({ input, sendBack, rece
   const clock = way === 'cut' ? null : new MotionClock(way === 'replay')
   const controller = new AbortController()
   const onMotion = (before: World | null, after: World) => tell({ type: 'moves', before, after })
+  const onPicture = () => tell({ type: 'pictured' })
   receive((event) => event.type === 'pause' && clock?.setPaused(event.isPaused))
-  showSlide({ deck, index, projector, clock, signal: controller.signal, onMotion }).then(
+  showSlide({ deck, index, projector, clock, signal: controller.signal, onMotion, onPicture }).then(
     (before) => tell({ type: 'arrived', before }),
     (error: unknown) => tell({ type: 'failed', failure: problemText(error) }),
   )
@@ -188,6 +190,7 @@ const playerMachine = setup({
       invoke: { id: 'travel', src: 'travel', input: ({ context }) => context },
       initial: 'choosing',
       on: {
+        pictured: { actions: assign({ hasPicture: true }) },
         arrived: {
           target: 'resting',
           actions: assign({ hasPicture: true, before: ({ event }) => event.before }),

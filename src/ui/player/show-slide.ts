@@ -24,6 +24,8 @@ export interface Way {
   readonly signal: AbortSignal
   /** Called when the motion begins, with the worlds that it leads from and to. */
   readonly onMotion: (before: World | null, after: World) => void
+  /** Called when the slide's picture is on the screen. A puzzle then still repeats its moves. */
+  readonly onPicture: () => void
 }
 
 /** Shows a slide, and resolves with the world that its changes are marked against. */
@@ -44,6 +46,7 @@ export async function showSlide(way: Way): Promise<World | null> {
     await play(way, keyframes, clock)
   }
   await show(way, slide.point)
+  way.onPicture()
   await projector.onShown?.(index, signal)
   return before
 }

@@ -71,7 +71,7 @@ export function FramePanel(props: FramePanelProps) {
   const verdict = (
     <div className={styles.verdict}>
       <LinkTitle className={styles.linkTitle} />
-      {content.still == null && <SafetyVerdict />}
+      {content.still == null && content.banner == null && <SafetyVerdict />}
     </div>
   )
   const { isPlaying, toggle } = button ?? {

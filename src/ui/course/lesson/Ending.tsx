@@ -140,8 +140,8 @@ export function WhatIfButton({ player, onClick }: WhatIfButtonProps) {
       type="button"
       className="btn"
       data-what-if
-      disabled={phase !== 'ready'}
-      onClick={onClick}
+      disabled={phase === 'cut'}
+      onClick={() => void player.stop().then(onClick)}
     >
       What if…
     </button>

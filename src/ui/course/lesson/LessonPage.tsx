@@ -95,7 +95,7 @@ export function LessonSlidePage({ name, player, onWhatIf }: LessonSlidePageProps
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useIsPresenting()
-  const { step, index, solved: solvedNow, phase } = usePlayerState(player)
+  const { step, index, solved: solvedNow, phase, text, problem } = usePlayerState(player)
   const test = useAskingTest(name)
   const after = lessonAfter(name)
   // Practice has no closing slide.
@@ -147,7 +147,7 @@ export function LessonSlidePage({ name, player, onWhatIf }: LessonSlidePageProps
       onInspected={() => isLooking && player.puzzle.showMoves()}
       keys={{ ...slidePlayer, isWatched: puzzle === null || puzzle.shown === 'solution' }}
     >
-      {step === ending ? (
+      {text === '' && problem === null ? null : step === ending ? (
         <EndingButtons player={player} label={after?.label} onNext={leave} onWhatIf={onWhatIf} />
       ) : puzzle !== null ? (
         <PuzzleButtons puzzle={puzzle} after={after} />

@@ -95,6 +95,13 @@ it('repeats saved moves, until the learner starts again', async () => {
   await until('ready 000')
 })
 
+it('has the puzzle’s sentence while it still repeats the moves', async () => {
+  const moves = [{ type: 'timeout', server: serverId('S3'), timer: 'election' }] as const
+  const { screens, until } = await play({ moves }, puzzle)
+  await until('ready 001')
+  expect(screens).toContain('cut 000 Three servers.')
+})
+
 it('keeps the saved moves up to one that can no longer be made', async () => {
   const timeout = (id: string) =>
     ({ type: 'timeout', server: serverId(id), timer: 'election' }) as const
@@ -172,6 +179,16 @@ describe('in real time', () => {
     expect(player.state().isPaused).toBe(true)
     player.toggleMotion()
     await pass(60_000)
+    expect(screens.at(-1)).toBe('ready 111 S1 leads.')
+  })
+
+  it('stops at the end of a paused motion, where a “what if” begins', async () => {
+    const { player, screens } = await play({ step: 2 })
+    await pass(100)
+    player.next()
+    await pass(100)
+    player.setPaused(true)
+    await Promise.all([player.stop(), pass(100)])
     expect(screens.at(-1)).toBe('ready 111 S1 leads.')
   })
 

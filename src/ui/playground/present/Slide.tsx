@@ -75,7 +75,9 @@ export function Slide(props: SlideProps) {
           <div className={styles.words}>
             <div className={styles.text}>
               {text}
-              {still == null && view !== 'none' && spec.parts.has('verdict') && <BrokenRules />}
+              {still == null && banner == null && view !== 'none' && spec.parts.has('verdict') && (
+                <BrokenRules />
+              )}
             </div>
             {task != null && <div className={styles.task}>{task}</div>}
           </div>

@@ -34,7 +34,7 @@ export function SlidePage(props: SlidePageProps) {
   useServersAt(hasDetails ? restingSlide : null)
   usePauseAfter(hasDetails, onInspected)
   // The verdict is about the page's servers, so it waits until they are in the picture.
-  const isLive = slide.still == null && slide.view !== 'none'
+  const isLive = slide.still == null && slide.view !== 'none' && slide.banner == null
   useShortcuts(keys && { ...keys, isWatched: keys.isWatched === true && !hasDetails })
   const bar = (
     <SlideBar title={title} verdict={isLive && <SafetyVerdict />}>

@@ -53,13 +53,6 @@ export function DemoPage({ title, demo, cast, opened, position, onWhatIf }: Demo
     else keys.move(to)
   }
   useShortcuts({ move, toggleMotion: () => player.setAuto(!isAuto) })
-  /** The actions begin at the slide, so a motion jumps to its end. */
-  async function offerActions(): Promise<void> {
-    player.setAuto(false)
-    if (phase !== 'ready') player.cut()
-    await player.untilReady()
-    onWhatIf()
-  }
   return (
     <TalkLayout
       title={title}
@@ -76,7 +69,7 @@ export function DemoPage({ title, demo, cast, opened, position, onWhatIf }: Demo
         index={index}
         slides={slides.length}
         move={move}
-        onWhatIf={() => void offerActions()}
+        onWhatIf={() => void player.stop().then(onWhatIf)}
       />
     </TalkLayout>
   )
