@@ -242,6 +242,14 @@ describe('the layout of the screen', () => {
     expect(Math.max(...moved)).toBeLessThan(1)
   })
 
+  it('keeps the tools inside their card in the narrowest column', async () => {
+    await open('sandbox', 1100, 700)
+    await patiently(() => expect(all('#command-line')).toHaveLength(1))
+    const tools = page.getByRole('group', { name: 'Tools' }).element()
+    await document.fonts.ready
+    expect(tools.scrollWidth).toBe(tools.clientWidth)
+  })
+
   it.each([
     [1280, 720],
     [768, 1024],
