@@ -1,8 +1,10 @@
 import { reasonOf } from '../../../core/lib/reason-of'
+import type { ServerId } from '../../../core/raft/index'
 import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { inPerMille, type Request } from '../../../core/world/request'
 import type { ServerSlot, World } from '../../../core/world/world'
+import type { DiskDump } from '../../adapters/disk/disk-dump'
 import type { Audit, Cluster, ClusterEvent, RequestResult } from '../cluster'
 import { RequestError } from '../../../core/lib/request-error'
 import { ClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
@@ -77,19 +79,16 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
     keepChoice: (choice) => clusterStorage.keepChoice(choice),
     branchDisks: clusterStorage.disks ?? undefined,
     async readRecords(name, first, count) {
-      const text = await state?.current.run.recorder.ask((worker) =>
-        worker.read(name, first, count),
-      )
+      const recorder = state?.current.run.recorder
+      const text = await recorder?.ask((worker) => worker.read(name, first, count))
       return JSON.parse(text ?? '[]')
     },
     worldNow: () => state?.current.run.now() ?? world.at,
     async readDisk(server) {
       // The disks of a new branch are empty until its servers have written their images.
       await state?.settled
-      if (opened.storage === 'memory')
-        return started().current.run.recorder.ask((worker) => worker.readDisk(server))
-      const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
-      return readDatabase(clusterStorage.living.disks, server)
+      if (opened.storage !== 'memory') return readStoredDisk(clusterStorage, server)
+      return started().current.run.recorder.ask((worker) => worker.readDisk(server))
     },
     // A subscriber to a run that has ended gets the next run's first world instead.
     caughtUp: async () => started().current.waits.caughtUp().catch(ignoreEndedRun),
@@ -103,6 +102,11 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       clusterStorage.close()
     },
   }
+}
+
+async function readStoredDisk({ living }: ClusterStorage, server: ServerId): Promise<DiskDump> {
+  const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
+  return readDatabase(living.disks, server)
 }
 
 /** The run that is on the page now, and what the next one must know. */

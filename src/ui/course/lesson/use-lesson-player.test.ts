@@ -63,7 +63,9 @@ it('shows a sentence with its final values before its motion, also the second ti
     screens.length = 0
     player.next()
     await until('ready 100')
-    expect(screens).toEqual(['moving 000 S1 is in term 1.', 'ready 100 S1 is in term 1.'])
+    expect(screens).toEqual(
+      ['moving 000', 'moving 100', 'ready 100'].map((each) => `${each} S1 is in term 1.`),
+    )
     player.previous()
   }
   await until('ready 000')
@@ -149,7 +151,7 @@ describe('in real time', () => {
     player.next()
     await pass(60_000)
     await until('ready 010')
-    expect(screens.slice(-3, -1)).toEqual(['covered 111 S2 is first.', 'moving 000 S2 is first.'])
+    expect(screens.slice(-4, -2)).toEqual(['covered 111 S2 is first.', 'moving 000 S2 is first.'])
   })
 
   it('runs skipped lines behind a banner, also the second time', async () => {
