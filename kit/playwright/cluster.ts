@@ -99,7 +99,7 @@ export interface Cluster
    * The options are `seed` and `faults`. Throws unless the verdict is `pass`.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>
-  /** Reloads the page in mid-work. All threads end, and the servers start from their databases. Time is paused again if the test began paused. Not for a simulated cluster. */
+  /** Reloads the page, even while commands are under way. All threads end, and the servers start from their databases. Time is paused again if the test began paused. Not for a simulated cluster. */
   reload(): Promise<void>
   /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time is paused. */
   open(source: string): Promise<void>

@@ -24,8 +24,8 @@ export interface Faults {
   /** Cuts servers off from all others, but not from each other or from clients. */
   isolate(...who: readonly Servers[]): Promise<Fault>
   /**
-   * Lets servers reach only those of their own group. A single group is cut off from all others; beside several, servers
-   * in no group keep their links.
+   * Lets servers reach only those of their own group. If you name one group, it is cut off from all other servers. If you
+   * name several, servers that are in no group keep all their links.
    */
   partition(...groups: readonly (readonly Who[])[]): Promise<Fault>
   /** Cuts one direction of a link. */

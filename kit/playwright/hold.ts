@@ -4,7 +4,7 @@ import type { Fault } from './faults'
 export interface Hold extends Fault {
   /** Waits until the request or the reply is held. */
   untilHeld(): Promise<void>
-  /** Waits for that too, lets it go on, and waits until the request has ended or is held again. */
+  /** Waits until the request or the reply is held, and lets it go on. Then waits until the request has ended or is held again. */
   release(): Promise<void>
 }
 

@@ -19,7 +19,7 @@ export interface LoadOptions {
   readonly commands?: number
   /** How many wait for an answer at once; 5 by default. */
   readonly inFlight?: number
-  /** How many clients send them, from 1 to 9; 3 by default. Each looks for a server by itself. The last of several only reads, so it stays with any server that answers. */
+  /** How many clients send them, from 1 to 9; 3 by default. Each looks for a server by itself. If there are several, the last one only reads. No failed write sends it to a new leader, so it can get a stale read from an old one. */
   readonly clients?: number
   /**
    * The share of each kind of command, from 0 to 100; by default `{ put: 1, append: 1, increment: 1, cas: 1, get: 3 }`. A

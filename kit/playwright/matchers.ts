@@ -25,8 +25,8 @@ interface Waiting {
 
 const matchers = {
   /**
-   * A majority of the voters follows one leader: any, this one, or `{ server, not, after }`, where `after` is a term. While
-   * time is paused, it only has to lead.
+   * A majority of the voters follows one leader. You can name that server, or pass `{ server, not, after }`, where `not` is a server
+   * that must not be the leader and `after` is a term. While time is paused, the server only has to lead, without a majority following it.
    */
   async toHaveLeader(
     cluster: Cluster,

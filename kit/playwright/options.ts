@@ -10,8 +10,8 @@ export interface ClusterOptions {
   /** Runs the servers in the test's process, in [virtual time](#simulated-clusters). False by default. */
   readonly simulated?: boolean
   /**
-   * Seeds all random choices. A simulated cluster then has the same run each time, and draws a seed if there is none. Real
-   * workers begin with time paused, since they repeat only what is done step by step.
+   * Seeds all random choices. A simulated cluster then has the same run each time, and gets a random seed if you give none. With
+   * a seed, real workers begin with time paused, because their runs repeat only while the test goes step by step. Once time runs, they differ.
    */
   readonly seed?: number
   /**
@@ -22,8 +22,8 @@ export interface ClusterOptions {
   /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default. */
   readonly speed?: number
   /**
-   * Options of Raft, as in `window.raft.setOptions`. A `run` brings its own. Any other cluster has stickiness, and unless its
-   * `speed` is 0 also pre-vote and check quorum, as in production.
+   * Options of Raft, as in `window.raft.setOptions`. A test that begins with a `run` has that run's options. Any other cluster has
+   * leader stickiness, and unless its `speed` is 0 also pre-vote and check quorum, as in production.
    */
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
   /** For very busy machines: waits for a state take up to a minute, and the test may take five. If late messages cause elections, add `speed: 0.2`. */

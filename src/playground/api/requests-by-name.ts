@@ -62,8 +62,8 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
   /**
    * Sets the delay in milliseconds of world time, and the percentages of messages that are lost or duplicated.
    * `which` is `{ type: 'servers' }`, `{ type: 'clients' }` or `{ type: 'one', from, to }`, and `rule` is
-   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`. With `null`, one link is like the others again, and
-   * all links are as in a new cluster.
+   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`. A `rule` of `null` resets the links: a single link becomes
+   * like the others again, and those of `servers` or `clients` become as in a new cluster.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
   /** Pauses time for servers, links and clients. */
@@ -105,7 +105,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
   setOptions(options: Field<'setOptions', 'options'>): Promise<Answer>
   /** Turns one of Raft's safety rules on or off. `state().rules` has their names. */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
-  /** Drops the next message to a server, except heartbeats, no-ops, new sessions, replies to AppendEntries and entries that it already has. `false` cancels that, and so does a drop by hand. */
+  /** Drops the next message to a server. Routine messages don't count: heartbeats, no-ops, new sessions, replies to AppendEntries, and entries that the server already has. `false` cancels the drop, and so does dropping a message yourself. */
   dropNext(server: Server, isOn?: boolean): Promise<Answer>
   /** Drops a message. `state().messages` has the ids. */
   drop(message: string): Promise<Answer>

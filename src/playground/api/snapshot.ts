@@ -32,7 +32,7 @@ export interface RaftState {
   readonly notices: readonly string[]
   /** `indexedDb`, or `memory` if the browser stores nothing. */
   readonly storage: ClusterState['storage']
-  /** The first place where the recording's fold and a server disagreed, or null. */
+  /** The first place where a server's state differed from a replay of the recording, or null if none did. */
   readonly divergence: string | null
   /** The invariants that broke in the live branch, as `Name: what happened`. Linearizability is not among them. */
   readonly violations: readonly string[]

@@ -72,7 +72,7 @@ function sectionText({ title, says, lines, words }: LanguageSection): readonly s
 const beginning: LanguageSection = {
   title: 'The initial state',
   says: [
-    'The servers come first. A server without a `node` line starts empty. A line that has a log, a vote or a leader, but no `term`, gets the highest term of all `node` lines. An entry without a command shows only its term. After `ready`, the servers apply what is committed, a leader knows the logs of the others, and they have just heard from it. Without `node` lines, `ready` can be left out.',
+    'The servers come first. A server without a `node` line starts empty. A line that has a log, a vote or a leader, but no `term`, gets the highest term of all `node` lines. An entry without a command shows only its term. The line `ready` ends the initial state. The servers then apply their committed entries. If there is a leader, it knows the logs of the others, and they behave as if they had just heard from it. Without `node` lines, `ready` can be left out.',
     'A log is written as the terms of its entries. `2:x~3` is an entry of term 2 with the command put x=3. Two entries without a command are equal if their index and term are equal.',
   ],
   lines: [
@@ -117,7 +117,7 @@ const network: LanguageSection = {
   title: 'Messages and links',
   says: [
     'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and their answers arrive at once.',
-    'A line selects messages by type (`AE`, `RV|RVR`, or `*` for any), then by link (`S1>S2,S3`, `*>S1`; any if left out). `nth=2` selects only the second match. The selection is made when the line begins.',
+    'A line selects messages by type (`AE`, `RV|RVR`, or `*` for any), then by link (`S1>S2,S3`, `*>S1`; any if left out). `nth=2` selects only the second match. A line selects only from the messages that exist when it begins, and not from the answers that it causes.',
     'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. `drop` and `dup` take held messages if nothing in the queue matches. Released and copied messages go to the end of the queue.',
   ],
   lines: [
@@ -167,7 +167,7 @@ const clients: LanguageSection = {
 const aroundServers: LanguageSection = {
   title: 'Servers and disks',
   says: [
-    'A server that crashes loses the writes that wait for `complete`. Messages that it has sent stay in flight. If half of a write is missing, the server cuts it off, or refuses to start if it may have confirmed it.',
+    'A server that crashes loses the writes that wait for `complete`. Messages that it has sent stay in flight. If a server restarts and finds only half of a write on its disk, it discards that write. If it may already have confirmed that write, it refuses to start.',
   ],
   lines: [
     { line: 'restart S3', does: 'starts with what is on its disk' },
@@ -232,11 +232,11 @@ const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
     'The lines between two `say` lines are one step of a lesson. In a text, `{S1.term}` or any other key of `expect` stands for its value at that moment.',
-    'A step has at most one question. Its answers follow it, `ask` and `order` need a `right` one, and the page mixes them unless they differ only in a number. An answer is a text, a log, or something to click: a server, a link, an entry or a message in flight.',
+    'A step has at most one question. Its answers follow it, and `ask` and `order` need at least one `right` answer. The page shuffles the answers, unless they differ only in a number. An answer is a text, a log, or something to click: a server, a link, an entry or a message in flight.',
     '`step`, `look`, `show`, `hide` and `label` stand after the `say` line of their step. Before the first `say`, `show` and `hide` count from the start.',
     '`label` draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so add `drop` and `dup` lines. A `label` without settings ends it.',
-    '`suppose` draws Figure 9: the servers that store an entry, and the voters of a supposed leader. With the part `logs`, it compares that leader’s log with that of a server in both groups. Nothing checks that it could be elected.',
-    'A lesson without any `show`, `hide`, `step`, `skip` or `pick` line gets `tally` by itself, and `indexes`, `history` or `futures` if its content calls for them. Once you add such a line, `show` the parts that you want to keep.',
+    '`suppose` draws Figure 9: the servers that store an entry, and the voters of a supposed leader. With the part `logs`, it compares that leader’s log with that of a server in both groups. The page doesn’t check whether that leader could really be elected.',
+    'A lesson without any `show`, `hide`, `step`, `skip` or `pick` line shows the part `tally` automatically, and also `indexes`, `history` or `futures` if its content calls for them. Once you add such a line, `show` the parts that you want to keep.',
     `These parts of the picture are drawn unless you hide them: ${list([...usualParts])}. The others need \`show\`.`,
   ],
   lines: [
@@ -292,7 +292,7 @@ const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
     'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution, and the last `say` line is shown at the goal.',
-    'The goal is a condition, as for breakpoints, or a broken property of Figure 3, such as `violated(ElectionSafety)`. It must hold at the end of the solution and not before, or `raft-playground run` fails. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+    'The goal is a condition, as for breakpoints, or a broken property of Figure 3, such as `violated(ElectionSafety)`. It must hold at the end of the solution and not before, or `raft-playground run` fails. `par` and `moves` count moves. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
@@ -323,10 +323,10 @@ const branches: LanguageSection = {
 const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
-    'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. Line breaks in a recording or a text in straight quotation marks don’t matter, nor does a `>` before a line, so a lesson survives mail.',
-    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson has several recordings, the events of each must not go back. If events and recordings don’t fit together, the editor and `run` report an error. A lesson whose steps all use one recording still opens from a link, with a notice.',
+    'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. A lesson can be sent by mail, because line breaks are ignored inside a recording and inside a text in straight quotation marks, and so is a `>` before a line.',
+    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson uses several recordings, the `event` lines of each recording must be in ascending order, because a lower number could belong to another recording. If events and recordings don’t fit together, the editor and `run` report an error. A link to such a lesson still opens, with a notice, if all its steps use the same recording.',
     '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
-    'Other lines continue from the event, with time paused. A client of your own needs a `register` line there. The next `event` line returns to the recording.',
+    'Any other line after an `event` line continues from that event, with time paused. The recording has no sessions for clients that you add, so give each of them a `register` line first. The next `event` line returns to the recording.',
   ],
   lines: [
     {
@@ -368,8 +368,8 @@ const otherOptions = optionList
 export const options: LanguageSection = {
   title: 'Options',
   says: [
-    'The defaults, in parentheses, differ from those of the page’s own clusters.',
-    `The page’s other options can be set, too: ${list(otherOptions)}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
+    'An `opt` line sets these. The defaults, in parentheses, differ from those of a new cluster in the sandbox. `commitRule`, `sessions`, `singleFix` and `truncateAlways` are short names for rules of Raft, so changing them can make it unsafe.',
+    `The page’s other options can be set, too: ${list(otherOptions)}. Unless you set them, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
     `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
   ],
   lines: [],
@@ -452,7 +452,7 @@ export const language: readonly LanguageSection[] = [
     title: 'A file',
     says: [
       'A scenario is a text file, `NAME.raft`. Each line has a keyword and its arguments, separated by spaces. `#` starts a comment.',
-      'Except during `run`, time is paused, and only the lines make things happen. The messages that a line causes are in flight when it ends. So a file has the same result on simulated and real servers.',
+      'Except during a `run` line, time is paused, and only the lines make things happen. The messages that a line causes stay in flight until a later line delivers them. So a file has the same result on simulated and real servers.',
       'A scenario starts a new run. A failed expectation is reported, and the run continues.',
     ],
     lines: [],
@@ -517,7 +517,7 @@ function expectationWords(): readonly LanguageWord[] {
     'op.A=ok:3':
       'the result of request A: `ok`, `ok:VALUE`, `redirect:S2`, `redirect:?`, `fail:REASON`, `pending`',
     'conf=ok': `the answer to the last membership change; or ${list(changeOutcomes.slice(1))}`,
-    'transfer=ok': `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. A refusal that no line expects ends the scenario`,
+    'transfer=ok': `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. If a transfer is refused and no line expects that, the scenario ends`,
     'violation=none': 'the invariants of Figure 3 that were violated so far',
     'broken=none': 'the same for the other invariants',
     'lin=true': 'whether the answers to clients are linearizable; `unknown` if the search gave up',
