@@ -34,15 +34,20 @@ import { pageOf, untilReady, type Watched } from './watched'
 
 /** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be paused. */
 export interface Messages {
-  /** Delivers all messages in flight of this type, such as `RequestVote`, or the one with this id. `ends` is `{ from, to }`. Throws if there is none. */
+  /**
+   * Delivers messages that are _in flight_: sent, but not yet delivered. All functions in this section choose such
+   * messages in the same way. `type` is a type of message, such as `'RequestVote'`, and chooses all messages of that
+   * type, or it is the `id` of one message in `state().messages`. `ends` is `{ from, to }`, and keeps only the
+   * messages with that sender, that receiver, or both. The call throws if no message matches.
+   */
   deliver(type: MessageType, ends?: Ends): Promise<void>
-  /** Drops those messages. */
+  /** Makes the network lose the matching messages. */
   drop(type: MessageType, ends?: Ends): Promise<void>
-  /** Keeps them in flight until `release`. */
+  /** Holds the matching messages back, so that they don't arrive until you call `release`. */
   hold(type: MessageType, ends?: Ends): Promise<void>
-  /** Lets held messages go on. */
+  /** Ends the `hold` of the matching messages, so that they can arrive. */
   release(type: MessageType, ends?: Ends): Promise<void>
-  /** Sends a copy of each. */
+  /** Puts a second copy of each matching message on the network, so that its receiver can get it twice. */
   duplicate(type: MessageType, ends?: Ends): Promise<void>
 }
 export type MessageType = RaftMessage['type'] | 'ClientRequest' | 'ClientResponse' | (string & {})
@@ -71,45 +76,100 @@ export interface Cluster
     Messages,
     Routes,
     ServerFinder {
-  /** Starts crashed servers again from their disks. */
+  /**
+   * Starts crashed servers again, with what is on their disks. In this section, a `Who` is one server, such as
+   * `'S1'`, `'leader'` or `'follower'`, and `Servers` is a `Who`, a list of them, or `'all'`.
+   */
   restart(who: Servers): Promise<void>
-  /** Lets frozen servers go on. */
+  /** Lets servers that `freeze` has suspended run again. */
   thaw(who: Servers): Promise<void>
-  /** The tab, for everything that a person can do there. A simulated cluster has none. */
+  /**
+   * The Playwright `Page` in which the playground runs this cluster. Use it to click in the playground as a person
+   * would. A simulated cluster has no page, so reading this property throws there.
+   */
   readonly page: Page
-  /** The same commands, but they return any outcome, and wait while time is paused. */
+  /**
+   * Has the commands `put`, `get`, `cas` and so on, as in `cluster.ask.put('x', '1')`. Unlike `cluster.put`, they
+   * give [a result object](window-raft.md#results-and-errors), and don't throw if the command fails. If the test has
+   * paused time, they wait until time runs and the result arrives.
+   */
   readonly ask: Commands<ClientResult, Who>
-  /** Sends any request as an object, like `raft.request`. */
+  /**
+   * Sends a command or an action, such as a crash, that is written as one object. In an `Asked`, `type` is the name
+   * of a function of [`window.raft`](window-raft.md#actions), and the other fields are its parameters. The
+   * `RequestResult` is `{ type: 'accepted' }` for an action. For a command, it is the same result object as from
+   * `ask`.
+   */
   request(request: Asked): Promise<RequestResult>
-  /** Waits for a state. On real workers the predicate runs in the page, so it can only use its parameters. */
+  /**
+   * Waits until `predicate` returns true for the cluster's state, and gives that state. A `RaftState` is the plain
+   * object that `cluster.state()` gives. Unless the cluster is simulated, the predicate runs in the browser, as with
+   * `page.evaluate`, so it can't use the test's variables.
+   */
   until(predicate: (state: RaftState) => boolean): Promise<RaftState>
-  /** The same, and the predicate gets `argument` after the state. */
+  /**
+   * Waits in the same way, and passes `argument` to the predicate as its second parameter. Use this to hand the
+   * predicate a value from the test.
+   */
   until<A>(predicate: (state: RaftState, argument: A) => boolean, argument: A): Promise<RaftState>
-  /** Makes this server the leader, unless it leads already. */
+  /**
+   * Makes this server the leader, by asking the current leader to hand over to it, and waits until it leads. If the
+   * server leads already, nothing happens.
+   */
   elect(server: Who): Promise<void>
-  /** Pauses time and goes on step by step until a condition is true: `count(S.role == leader) > 0`. */
+  /**
+   * Pauses time, and then makes one event after the other happen until `condition` is true. The condition is text in
+   * [the playground's language for conditions](scenarios.md#conditions), in which `S` stands for each server. For
+   * example, `count(S.role == leader) > 0` means that at least one server is a leader.
+   */
   stepUntil(condition: string): Promise<void>
   /**
-   * Sends commands in the background. At the end of the test the cluster is healed, and each acknowledged write
-   * must have taken effect once. A load of which no write was acknowledged fails the test.
+   * Starts sending many commands in the background. `options` says [how many, and of which kinds](#load-options),
+   * and the `Load` is [an object to wait for them or stop them](#a-load). At the end of the test, the kit ends the
+   * cluster's faults, and checks that each _acknowledged_ write, one that the cluster has confirmed to its client,
+   * took effect exactly once. If none of the load's writes was acknowledged, the test fails, because that check
+   * would prove nothing.
    */
   load(options?: LoadOptions): Promise<Load>
   /**
-   * Runs [chaos](../guide/sandbox.md#chaos) on an empty cluster with this one's size, options and rules, then returns to this one.
-   * The options are `seed` and `faults`. Throws unless the verdict is `pass`.
+   * Runs [chaos](../guide/sandbox.md#chaos) on a new, empty cluster that has the same number of servers, options and
+   * rules as the test's cluster. Afterwards the test continues with its own cluster. In `options`, `faults` is the
+   * number of random faults, 6 by default, and `seed` decides which faults and commands occur. The `ChaosResult` has
+   * the `verdict`, the `reason` for it, and a `link` that repeats these faults. The call throws unless the verdict
+   * is `pass`.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>
-  /** Reloads the page, even while commands are under way. All threads end, and the servers start from their databases. Time is paused again if the test began paused. Not for a simulated cluster. */
+  /**
+   * Reloads the page that runs the cluster, even if commands are still waiting for answers. That stops all servers
+   * at once, and they start again from their disks. If the test began with time paused, time is paused after the
+   * reload too. A simulated cluster has no page, so the call throws there.
+   */
   reload(): Promise<void>
-  /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time is paused. */
+  /**
+   * Continues the test in a saved run or a scenario. `source` is a link, the content of a run's file, or the text of
+   * a scenario. Afterwards time is paused, and the cluster is at the moment at which the run was shared, or at the
+   * end of the scenario.
+   */
   open(source: string): Promise<void>
-  /** Who can win, and what is safe, as from `raft.outlook()`. */
+  /**
+   * Works out what could happen from the current state. In the `RaftOutlook`, `canWin` lists the servers that could
+   * win an election now, and `entries` says for each log entry whether it is safe or can still be lost.
+   */
   outlook(): Promise<RaftOutlook>
-  /** A link to this moment, which opens in any copy of the playground. */
+  /**
+   * Makes a link that opens the cluster's run at the current moment. The whole run is in the part from the `#` on,
+   * so you can put that part after the address of any site that hosts the playground.
+   */
   address(): Promise<string>
-  /** What was done so far, as a test with this kit. */
+  /**
+   * Writes the source code of a Playwright test that uses this kit, and that repeats the commands and faults of the
+   * run so far.
+   */
   asTest(): Promise<string>
-  /** What happened lately, in sentences. */
+  /**
+   * Describes the latest events of the run in English sentences, with one string for each event. `events` says how
+   * many events, 100 by default.
+   */
   story(events?: number): Promise<readonly string[]>
 }
 

@@ -8,38 +8,76 @@ import { checkServer, resolveRoles, type ServerFinder, type Servers, type Who } 
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
 export interface Fault extends AsyncDisposable {
-  /** The first of the affected servers. */
+  /**
+   * The name of the first server that the fault was applied to. For example, after `const crashed = await
+   * cluster.crash('leader')`, `crashed.server` says which server that was. `crashed` is a `Fault`, the object that
+   * `crash`, `partition` and the other faults give, and this section lists its members.
+   */
   readonly server: string
-  /** All affected servers. */
+  /**
+   * The names of all servers that the fault was applied to. The list is empty for a fault that names no server, such
+   * as `cluster.network`.
+   */
   readonly servers: readonly string[]
-  /** Ends the fault. Does nothing the second time. */
+  /**
+   * Ends the fault: for example, it restarts the servers that `crash` has crashed. A second call does nothing. If
+   * you declare the `Fault` with `await using`, `undo` is called at the end of the block.
+   */
   undo(): Promise<void>
 }
 
 export interface Faults {
-  /** Ends the servers' threads. `fault`, such as `{ type: 'erase' }`, damages their disks. Undoing it restarts them. */
+  /**
+   * Crashes the servers, which lose their memory and keep their disks. With `fault`, the crash also damages the
+   * disks: for example, `{ type: 'erase' }` empties them, and `{ type: 'tearLast' }` leaves only half of the last
+   * stored record. Every function in this section gives a `Fault`: an object whose `undo()` ends the fault, here by
+   * restarting the servers, and whose `server` names the first affected server. `await using` calls `undo()` at the
+   * end of the block. A `Who` is one server, such as `'S1'`, `'leader'` or `'follower'`, and `Servers` is a `Who`, a
+   * list of them, or `'all'`.
+   */
   crash(who: Servers, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
-  /** Suspends the servers, like a computer that sleeps. Messages to them wait. */
+  /**
+   * Suspends the servers, like a computer that sleeps, until the fault is undone. They keep their memory, and
+   * messages to them wait until then.
+   */
   freeze(who: Servers): Promise<Fault>
-  /** Cuts servers off from all others, but not from each other or from clients. */
+  /**
+   * Cuts the network links between the servers that you name and all other servers. The named servers still reach
+   * each other, and clients still reach them.
+   */
   isolate(...who: readonly Servers[]): Promise<Fault>
   /**
-   * Lets servers reach only those of their own group. If you name one group, it is cut off from all other servers. If you
-   * name several, servers that are in no group keep all their links.
+   * Splits the network into groups, each a list of servers, by cutting the links between different groups. If you
+   * name only one group, it is cut off from all other servers. If you name several groups, a server that is in none
+   * of them keeps all its links.
    */
   partition(...groups: readonly (readonly Who[])[]): Promise<Fault>
-  /** Cuts one direction of a link. */
+  /** Cuts network links in one direction: messages from the servers `from` no longer reach the servers `to`. */
   cut(from: Servers, to: Servers): Promise<Fault>
-  /** Drops, duplicates or delays all messages: `{ lossPercent, duplicatePercent, delayMinMs, delayMaxMs }`. */
+  /**
+   * Makes all network links unreliable or slow, including those of clients. `faults` has any of these fields:
+   * `lossPercent` and `duplicatePercent`, the percentages of messages that are lost or that arrive twice, and
+   * `delayMinMs` and `delayMaxMs`, the shortest and the longest delay of a message.
+   */
   network(faults: Partial<LinkRule>): Promise<Fault>
-  /** Fills the disks up, or makes each write take longer: `{ isFull, delayMs }`. */
+  /**
+   * Makes the servers' disks slow or full. With `delayMs`, each write takes that many milliseconds longer. With
+   * `isFull: true`, the disks refuse writes, so a server crashes when it next tries one, and undoing the fault
+   * restarts the servers.
+   */
   disk(
     who: Servers,
     faults: { readonly isFull?: boolean; readonly delayMs?: number },
   ): Promise<Fault>
-  /** Makes the servers' clocks run at another rate, from 0.1 to 10. */
+  /**
+   * Makes the servers' own clocks run `rate` times as fast as world time, from 0.1 to 10. With 2, their timers fire
+   * after half the time.
+   */
   clock(who: Servers, rate: number): Promise<Fault>
-  /** Switches one of Raft's safety rules off, to see what breaks. */
+  /**
+   * Switches a rule off until the fault is undone, so that you can see what breaks. `rule` is one of the names in
+   * `state().rules`. For example, without `oneVotePerTerm` a server may vote twice in a term.
+   */
   without(rule: Parameters<Actions['setRule']>[0]): Promise<Fault>
 }
 

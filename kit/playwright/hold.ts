@@ -2,9 +2,15 @@ import type { Fault } from './faults'
 
 /** A fault that keeps one routed request, or its reply. Undoing it releases what it holds. */
 export interface Hold extends Fault {
-  /** Waits until the request or the reply is held. */
+  /**
+   * Waits until the hold has caught a request of your page, or the reply to one. A _hold_ is the object that
+   * `cluster.holdNextRequest()` or `cluster.holdNextReply()` gives.
+   */
   untilHeld(): Promise<void>
-  /** Waits until the request or the reply is held, and lets it go on. Then waits until the request has ended or is held again. */
+  /**
+   * Lets the caught request or reply go on. If nothing is caught yet, the call first waits for that. It resolves
+   * when the request has ended, or when another hold has caught the request or its reply.
+   */
   release(): Promise<void>
 }
 

@@ -15,37 +15,57 @@ import {
 } from './running-load'
 
 export interface LoadOptions {
-  /** How many commands are sent; 100 by default. */
+  /** How many commands `cluster.load(options)` sends in all; 100 by default. */
   readonly commands?: number
-  /** How many wait for an answer at once; 5 by default. */
+  /** How many of the load's commands may be waiting for an answer at the same time; 5 by default. */
   readonly inFlight?: number
-  /** How many clients send them, from 1 to 9; 3 by default. Each looks for a server by itself. If there are several, the last one only reads. No failed write sends it to a new leader, so it can get a stale read from an old one. */
+  /**
+   * How many clients send the commands, from 1 to 9; 3 by default. Each client looks for the leader by itself. If
+   * there are several clients, the last one sends only reads. A client that writes leaves a deposed leader when its
+   * writes fail there, but this reader stays, and so can reveal that the old leader answers with stale values.
+   */
   readonly clients?: number
   /**
-   * The share of each kind of command, from 0 to 100; by default `{ put: 1, append: 1, increment: 1, cas: 1, get: 3 }`. A
-   * `put` writes a key of its own, `append` adds to `journal`, `increment` to `counter`, and `cas` swaps `register`. A `get`
-   * reads the key of the last acknowledged write.
+   * How often each kind of command is sent, as weights from 0 to 100. The default is `{ put: 1, append: 1,
+   * increment: 1, cas: 1, get: 3 }`, in which 3 of 7 commands are reads. Each `put` writes a new key. Every `append`
+   * goes to the key `journal`, every `increment` to the key `counter`, and every `cas` to the key `register`. A
+   * `get` reads the key of the write that the cluster has confirmed last.
    */
   readonly mix?: Readonly<Partial<Record<Kind, number>>>
-  /** The beginning of the keys that it uses. */
+  /**
+   * Text that the load puts before each of its keys: with `'a-'`, it uses `a-counter` instead of `counter`. By
+   * default, a cluster's first load has no prefix, the second has `load-2-`, and so on.
+   */
   readonly prefix?: string
 }
 
 /** Many commands in the background, whose effects can be checked later. */
 export interface Load {
-  /** Waits until this many more commands are acknowledged. A `cas` that finds another value counts too. */
+  /**
+   * Waits until `more` further commands of the load are _acknowledged_, which means that the cluster has executed
+   * them and answered. A `cas` that wrote nothing, because the key had another value, counts too. This and the
+   * following functions belong to the `Load` that `cluster.load()` gives.
+   */
   untilAcknowledged(more: number): Promise<void>
-  /** Sends no more commands, and waits for the pending ones. */
+  /** Ends the load early: it sends no more commands, and the call waits for those that are already sent. */
   stop(): Promise<void>
-  /** Waits until all commands are sent, and answered or given up. */
+  /**
+   * Waits until the load has sent all its commands, and each command has been answered or its client has given up on
+   * it.
+   */
   finish(): Promise<void>
-  /** Sends no more commands, and keeps the results so far without waiting. The kit calls it before a reload. */
+  /**
+   * Ends the load at once, without waiting for the commands that are already sent. The results that have arrived so
+   * far are kept for the check at the end of the test. The kit calls this itself before the cluster's page reloads.
+   */
   interrupt(): Promise<void>
-  /** How many commands were acknowledged so far. */
+  /** Counts the load's commands that the cluster has acknowledged so far. */
   acknowledged(): Promise<number>
   /**
-   * Checks that a write was acknowledged, and that each of these servers executed every acknowledged write exactly
-   * once and no other write twice. Only `toBeLinearizable()` checks the reads. The kit calls it at the end of the test.
+   * Checks the load's writes against the values on `servers`, which you take from `cluster.state()`. The call throws
+   * unless at least one write was acknowledged, each server executed every acknowledged write exactly once, and no
+   * server executed an unacknowledged write twice. The kit makes this check itself at the end of the test. The check
+   * ignores the load's reads: use `toBeLinearizable()` for those.
    */
   expectExactlyOnce(servers: readonly ServerState[]): Promise<void>
 }

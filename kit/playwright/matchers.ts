@@ -25,8 +25,11 @@ interface Waiting {
 
 const matchers = {
   /**
-   * A majority of the voters follows one leader. You can name that server, or pass `{ server, not, after }`, where `not` is a server
-   * that must not be the leader and `after` is a term. While time is paused, the server only has to lead, without a majority following it.
+   * Waits until there is a leader that a majority of the voting servers follows. `wanted` says which leader you
+   * expect. It is one server (a `Who`), such as `'S1'`, or an object (a `LeaderWanted`) with any of these fields:
+   * `server` must be the leader, `not` must not be the leader, and `after` is a term that the leader's term must
+   * exceed. While time is paused, the followers may not have heard of a new leader yet, so it is enough that the
+   * server is the leader of the highest term. In all matchers, `timeout` is the longest wait in milliseconds.
    */
   async toHaveLeader(
     cluster: Cluster,
@@ -52,8 +55,9 @@ const matchers = {
   },
 
   /**
-   * Every running server holds this value; null means no value. With `{ on: server }` that one does, and with
-   * `{ on: 'none' }` no running server does. `not.toHold` means “not on all servers”: one that differs is enough.
+   * Waits until `key` has this `value` on every running server. A `value` of null means that the key has no value.
+   * With `{ on: server }`, only that server must have the value, and with `{ on: 'none' }`, no running server may
+   * have it. Note that `not.toHold` passes as soon as one running server lacks the value.
    */
   async toHold(
     cluster: Cluster,
@@ -81,20 +85,25 @@ const matchers = {
     return { ...result, message: () => `${result.message()}\n  ${found}` }
   },
 
-  /** All running members follow one leader, have applied the same log to its end, and hold the same values. */
+  /**
+   * Waits until all running members of the cluster agree: they follow the same leader, have applied the same log up
+   * to its last entry, and have the same keys and values.
+   */
   toConverge(cluster: Cluster, options: Waiting = {}) {
     return waiter(this, cluster, options)('toConverge', isConverged, {})
   },
 
-  /** This server has a snapshot in place of the beginning of its log. */
+  /** Waits until each server that you name has a snapshot, which stands for the first entries of its log. */
   async toHaveSnapshot(cluster: Cluster, server: Servers, options: Waiting = {}) {
     const on = await cluster.servers(server)
     return waiter(this, cluster, options)('toHaveSnapshot', hasSnapshot, { on })
   },
 
   /**
-   * An invariant, such as `Election Safety`, breaks or broke earlier in the test. The test then doesn't fail because of
-   * broken invariants. With `not`: it has held so far.
+   * Waits until the invariant with this name, such as `'Election Safety'`, is broken. It also passes if the
+   * invariant broke earlier in the test. A broken invariant normally fails the test, but once this matcher has
+   * passed, no broken invariant of this cluster does. `not.toBreak` checks, without waiting, that the invariant has
+   * held so far.
    */
   async toBreak(cluster: Cluster, invariant: Invariant | (string & {}), options: Waiting = {}) {
     checkName('invariant', invariant, Object.keys(scenarioNames))
@@ -114,8 +123,10 @@ const matchers = {
   },
 
   /**
-   * A command that is sent now, to the leader or with `{ on: server }` to that one, is committed and answered. With `not`:
-   * it is refused, or no server has committed it when the client gives up. Time has to run.
+   * Checks that the cluster can commit now: the matcher sends a read that goes through the log, and passes if that
+   * read is committed and answered. The read goes to the leader or, with `{ on: server }`, to that server only.
+   * `not.toCommit` passes if the read is refused, or if no server has committed it by the time the client gives up.
+   * Both need time to run, and fail if it stays paused.
    */
   async toCommit(cluster: Cluster, options: Waiting & { readonly on?: Who } = {}) {
     checkOptions(options, ['on', 'timeout'])
@@ -131,8 +142,10 @@ const matchers = {
   },
 
   /**
-   * One order of all commands explains what the clients saw: in every branch, and across reloads and closed pages. Local
-   * reads are left out. It doesn't wait.
+   * Checks that the clients' history is linearizable: a single store that executes one command at a time could have
+   * given the same answers. The check covers every branch of the run, and also the commands from before a reload or
+   * from a page that was closed. It ignores reads with the mode `local`, which are allowed to be stale. This matcher
+   * judges the history so far, and doesn't wait or retry.
    */
   async toBeLinearizable(cluster: Cluster) {
     return resultOf(this, 'toBeLinearizable', await judgeHistory(cluster), 'holds')

@@ -5,30 +5,51 @@ import { maxSeed } from './seeds'
 
 /** How a test's cluster begins. All are optional. */
 export interface ClusterOptions {
-  /** How many servers it has, from 1 to 9; 5 by default. */
+  /** How many servers the test's cluster has, from 1 to 9; 5 by default. */
   readonly servers?: number
-  /** Runs the servers in the test's process, in [virtual time](#simulated-clusters). False by default. */
+  /**
+   * If true, the servers run in the test's Node.js process, with a [simulated clock, network and
+   * disks](#simulated-clusters). If false, which is the default, they are _real workers_: each server is a Web
+   * Worker in a browser page.
+   */
   readonly simulated?: boolean
   /**
-   * Seeds all random choices. A simulated cluster then has the same run each time, and gets a random seed if you give none. With
-   * a seed, real workers begin with time paused, because their runs repeat only while the test goes step by step. Once time runs, they differ.
+   * A whole number from 1 that decides all random choices, such as the election timeouts. With the same seed, a
+   * simulated cluster has the same run each time. If you give none, it gets a random seed. Real workers repeat a run
+   * only while time is paused and the test causes each event itself, for example with `cluster.step()`. So with a
+   * seed, real workers begin with time paused, and once you let time run, their runs differ.
    */
   readonly seed?: number
   /**
-   * Begins with a run or a scenario instead of an empty cluster, and with time paused: a link, or the path of a
-   * `.raft`, `.raftrun.json` or `.svg` file from the folder of the test. The same steps then lead to the same states.
+   * Starts the cluster from a saved run or a scenario instead of empty, and with time paused. The value is a link to
+   * the run, or the path of a file, relative to the folder of the test: a scenario (`.raft`), a run's file
+   * (`.raftrun.json`), or a picture that the playground has saved with its run inside (`.svg`). While time stays
+   * paused, the same calls of the test lead to the same states each time.
    */
   readonly run?: string
-  /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default. */
+  /**
+   * How fast world time passes, from 0.01 (a hundred times slower than real time) to 1 (real time, the default).
+   * With 0, the cluster starts with time paused.
+   */
   readonly speed?: number
   /**
-   * Options of Raft, as in `window.raft.setOptions`. A test that begins with a `run` has that run's options. Any other cluster has
-   * leader stickiness, and unless its `speed` is 0 also pre-vote and check quorum, as in production.
+   * Chooses variants of Raft, such as `{ preVote: false }`. It takes the same names as `cluster.setOptions`. For the
+   * options that you leave out, a test that begins with a `run` has that run's values. Any other cluster has leader
+   * stickiness (`sticky`: a server ignores candidates while it hears from a leader). Unless its `speed` is 0, it
+   * also has `preVote` and `checkQuorum`, as Raft usually has in production.
    */
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
-  /** For very busy machines: waits for a state take up to a minute, and the test may take five. If late messages cause elections, add `speed: 0.2`. */
+  /**
+   * Set this to true on a very busy machine. The kit then waits up to a minute, instead of 30 seconds, for the
+   * cluster to reach a state, and the whole test may take five minutes. If the machine delays heartbeats so much
+   * that followers start elections, also set `speed: 0.2`.
+   */
   readonly patient?: boolean
-  /** When the run is written to the test's output folder and attached to the report: as a file, a link, its story and a picture of its history. `on-failure` by default. */
+  /**
+   * For which tests the kit saves the cluster's run: `on-failure` (the default), `always` or `never`. The kit writes
+   * the run's file, a link that opens the run, its story and a picture of its history to the test's output folder,
+   * and attaches them to Playwright's report.
+   */
   readonly keepRun?: 'on-failure' | 'always' | 'never'
 }
 

@@ -19,9 +19,16 @@ type PathOptions = { readonly path?: (url: URL) => string }
 
 /** The requests that a fault is for. It passes over all others. */
 export interface RequestChoice {
-  /** A method, such as `PUT`. */
+  /**
+   * An HTTP method, such as `PUT`. `method` and `url` are the fields of a `RequestChoice`, the options of
+   * `loseNextReply`, `failNextRequests`, `holdNextRequest` and `holdNextReply`. With `method`, such a fault affects
+   * only your page's requests with that method.
+   */
   readonly method?: Method
-  /** A glob, a regular expression, or a function of the `URL`, as in `page.route`. */
+  /**
+   * The fault affects only requests whose address matches this pattern. As in `page.route`, it is a glob, a regular
+   * expression, or a function of the `URL`.
+   */
   readonly url?: Pattern
 }
 
@@ -30,28 +37,47 @@ export type RouteHandler = (request: Request) => Response | Promise<Response>
 
 export interface Routes {
   /**
-   * Answers the matching requests of a page or a context, on any origin, from the cluster's [HTTP interface](http.md). The pattern is as in
-   * `page.route`. What follows `/api/v1/` in the address is the path, such as `kv/x`, unless `{ path: (url) => … }` returns another.
+   * Makes the cluster the back end of your own page. The kit intercepts the requests of `target` that match
+   * `pattern`, whatever their host, and answers them from the cluster's [HTTP interface](http.md). These are the
+   * _routed requests_. As in `page.route`, the pattern is a glob, a regular expression or a function of the `URL`.
+   * The part of the address after `/api/v1/` says what is asked: `kv/x` means the key `x`. If your application has
+   * other addresses, pass `{ path: (url) => … }` as `options`, with a function that turns the `URL` into a path such
+   * as `kv/x`.
    */
   route(target: Page | BrowserContext, pattern: Pattern, options?: PathOptions): Promise<void>
   /**
-   * The handler gets Playwright's `Request`, sends commands, and returns a `Response`. If it throws `NotCommitted`, the page gets 500.
-   * Any other error fails the test, and so does a redirect, which the browser would follow to a real server.
+   * Intercepts requests in the same way, but lets your function `handler` answer them. The handler gets Playwright's
+   * `Request`, may send commands to the cluster, and returns a standard `Response`. A command that doesn't succeed
+   * throws `NotCommitted`, and if the handler doesn't catch that error, your page gets status 500. If the handler
+   * throws any other error, the test fails. The test also fails if the handler returns a redirect, because the
+   * browser would follow that to a real server.
    */
   route(target: Page | BrowserContext, pattern: Pattern, handler: RouteHandler): Promise<void>
-  /** The next routed request that succeeds takes effect, but the page gets a network error. */
+  /**
+   * Loses the reply to the next routed request that succeeds: the request takes effect in the cluster, but your page
+   * gets a network error. In this and the next three functions, `options` may have a `method` and a `url` pattern,
+   * to affect only matching requests. The `Fault` is an object whose `undo()` cancels the fault.
+   */
   loseNextReply(options?: RequestChoice): Promise<Fault>
   /**
-   * The next routed requests don't reach the cluster. The page gets a network error, or with `{ status }` that status.
-   * `Infinity` lasts until the fault is undone.
+   * Makes the next `count` routed requests fail before they reach the cluster. Your page gets a network error or, if
+   * you pass a `status` from 400 to 599, a reply with that HTTP status. With `Infinity` as `count`, requests fail
+   * until you undo the fault.
    */
   failNextRequests(
     count: number,
     options?: RequestChoice & { readonly status?: number },
   ): Promise<Fault>
-  /** The next routed request reaches the cluster only when it is released, even if the page has given up by then. */
+  /**
+   * Holds the next routed request back before it reaches the cluster. The `Hold` is a `Fault` with two more
+   * functions: `untilHeld()` waits until the request is caught, and `release()` lets it go on. A released request
+   * reaches the cluster even if your page has stopped waiting for it.
+   */
   holdNextRequest(options?: RequestChoice): Promise<Hold>
-  /** The next routed request takes effect, but its reply waits until it is released. */
+  /**
+   * Lets the next routed request take effect in the cluster, but keeps the reply from your page until you call
+   * `release()` on the `Hold`.
+   */
   holdNextReply(options?: RequestChoice): Promise<Hold>
 }
 

@@ -17,11 +17,22 @@ const roles: readonly string[] = ['leader', 'follower', 'all']
 
 /** Finds servers in the cluster. */
 export interface ServerFinder {
-  /** The cluster as plain data, as from `raft.state()`. */
+  /**
+   * Takes a copy of the cluster's current state. A `RaftState` is a plain object with `servers`, `messages`,
+   * `worldTime` and [other fields](window-raft.md#state). Each of its `servers` is a `ServerState`, with `id`,
+   * `role`, `term`, `log` and [more](window-raft.md#stateserversi).
+   */
   state(): Promise<RaftState>
-  /** Waits until a majority follows a leader, and returns it. With `after`, its term must be newer than that. */
+  /**
+   * Waits until there is a leader that a majority of the servers follows, and gives that leader's state. With
+   * `after`, it waits for a leader whose term is higher than `after`.
+   */
   leader(options?: { readonly after?: number }): Promise<ServerState>
-  /** The names of these servers. Throws if there is no such server. */
+  /**
+   * Turns `who` into a list of server names. `who` is a name, `'leader'`, `'follower'` (any one follower), a
+   * `ServerState`, a list of these, or `'all'`. For example, `'leader'` may become `['S3']`. The call throws if the
+   * cluster has no such server.
+   */
   servers(who: Servers): Promise<readonly string[]>
 }
 

@@ -4,11 +4,15 @@ import type { World } from '../../core/world/world'
 
 /** The answers to _Who can win?_ and _What is safe?_ as plain data. */
 export interface RaftOutlook {
-  /** The running servers that would win an election in a new highest term. Cut links don't count. */
+  /**
+   * The names of the running servers that would get a majority of the votes if they started an election now, in a
+   * term higher than any so far. Votes are counted as if no network link were cut.
+   */
   readonly canWin: readonly string[]
   /**
-   * Each distinct entry of any log as `{ index, term, fate }`, by index and then by term. `fate` is `safe` if no future
-   * can remove it, `canBeLost` if a known run does, and otherwise `unknown`.
+   * Every entry that is in any server's log, listed once as `{ index, term, fate }`, and sorted by index and then by
+   * term. `fate` is `safe` if every future leader will have the entry, `canBeLost` if the playground has found a way
+   * for the run to continue in which the entry is overwritten, and `unknown` if it can prove neither.
    */
   readonly entries: readonly {
     readonly index: number

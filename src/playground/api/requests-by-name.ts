@@ -14,19 +14,40 @@ type Field<Type extends Asked['type'], Name extends string> =
 
 /** The commands of the key-value store. They go to `server`, or to the leader if it is omitted. */
 export interface Commands<Answer, Server = string> {
-  /** Sets the key's value. The answer is the value before. */
+  /**
+   * Sets the key's value. The answer is the value that the key had before, or null if it had none. In this and the
+   * other commands, `server` is the only server to ask, such as `'S2'`, and without it the client finds the leader.
+   * The Playwright kit also takes `'leader'` or `'follower'` there, and calls this type `Who`. The kit's commands
+   * resolve with the answer itself, and those of `window.raft` with an object that has the answer in `reply.value`.
+   */
   put(key: string, value: string, server?: Server): Promise<Answer>
-  /** Reads a value, or null. `mode` is `readIndex`, `log`, `lease` or `local`; without it, the cluster's option `reads` decides. */
+  /**
+   * Reads the key. The answer is its value, or null if it has none. `mode` says how the read is served: with
+   * `readIndex`, the leader first confirms with a majority that it still leads; with `log`, the read goes through
+   * the log like a write; with `lease`, the leader relies on a recent confirmation by a majority; and with `local`,
+   * the server answers from its own values, which may be stale. Without `mode`, the cluster's option `reads` chooses
+   * one of these.
+   */
   get(key: string, server?: Server, mode?: Field<'get', 'mode'>): Promise<Answer>
-  /** Adds to the end of the value; an absent key counts as empty. */
+  /**
+   * Adds `value` to the end of the key's value. A key without a value counts as empty text. The answer is the whole
+   * new value.
+   */
   append(key: string, value: string, server?: Server): Promise<Answer>
-  /** Removes the key. The answer is the value before. */
+  /** Removes the key. The answer is the value that the key had before, or null if it had none. */
   delete(key: string, server?: Server): Promise<Answer>
-  /** Compare-and-set: writes `value` if the key holds `expected`; null stands for absent. */
+  /**
+   * Compare-and-set: writes `value` only if the key's current value is `expected`. If `expected` is null, it writes
+   * only if the key has no value. The answer is the new value. If the key has another value, nothing is written, and
+   * the call rejects.
+   */
   cas(key: string, expected: string | null, value: string, server?: Server): Promise<Answer>
-  /** Adds to a whole number, by default 1. An absent key counts as 0. */
+  /**
+   * Reads the key's value as a whole number, and adds `by` to it, which is 1 by default. A key without a value
+   * counts as 0. The answer is the new number, as text.
+   */
   increment(key: string, by?: number, server?: Server): Promise<Answer>
-  /** Whether the key has a value: `true` or `false`, as text. */
+  /** Asks whether the key has a value. The answer is the text `'true'` or `'false'`, not a boolean. */
   exists(key: string, server?: Server): Promise<Answer>
 }
 
@@ -36,100 +57,189 @@ export interface Commands<Answer, Server = string> {
  */
 export interface Actions<Answer = { readonly type: 'accepted' }, Server = string> {
   /**
-   * Opens a session for a client. The servers keep the `limit` sessions that were used last, by default 512.
+   * Asks `server` to open a session for the client with the name `client`. A _session_ is the servers' record of a
+   * client's commands, with which they recognize a retry and don't execute it twice. The servers keep only the
+   * `limit` most recently used sessions, by default 512. You don't need this call before `put` and the other
+   * commands, whose client opens its own session. Here and in the other actions, you give a server by its name, such
+   * as `'S1'`. The Playwright kit also takes `'leader'` or `'follower'`, and calls this type `Who`.
    */
   register(client: string, server: Server, limit?: number): Promise<Answer>
   /**
-   * Ends the server's thread. `fault` damages its disk: `{ type }` with `erase`, `loseVote`, `tearLast`,
-   * `loseEntries` (and `count`), `flipBit` (and `record`, `bit`) or `several` (and `faults`).
+   * Crashes the server, which loses its memory and keeps its disk. With `fault`, the crash also damages the disk: `{
+   * type: 'erase' }` empties it, `{ type: 'loseVote' }` removes the saved vote, `{ type: 'tearLast' }` leaves only
+   * half of the last stored record, `{ type: 'loseEntries', count }` removes the last `count` log entries, and `{
+   * type: 'flipBit', record, bit }` flips the bit with the number `bit` in the stored record with the number
+   * `record`. `{ type: 'several', faults }` applies a list of these.
    */
   crash(server: Server, fault?: Field<'crash', 'fault'>): Promise<Answer>
-  /** Starts a crashed server from its disk. */
+  /** Starts a crashed server again, with the term, the vote, the snapshot and the log that are on its disk. */
   restart(server: Server): Promise<Answer>
-  /** Suspends the server until `thaw`. Messages to it wait. */
+  /**
+   * Suspends the server, like a computer that sleeps, until you call `thaw`. The server keeps its memory, and
+   * messages to it wait until then.
+   */
   freeze(server: Server): Promise<Answer>
-  /** Resumes a frozen server. */
+  /** Lets a server that `freeze` has suspended run again. */
   thaw(server: Server): Promise<Answer>
-  /** Cuts the link in one direction: messages from `from` no longer reach `to`. */
+  /**
+   * Cuts the network link between two servers in one direction: messages from the server `from` no longer reach the
+   * server `to`.
+   */
   cut(from: Server, to: Server): Promise<Answer>
-  /** Repairs one direction, or all links if no server is named. */
+  /**
+   * Repairs the cut network link from the server `from` to the server `to`, in that direction only. Without
+   * arguments, it repairs all cut links.
+   */
   heal(from?: Server, to?: Server): Promise<Answer>
   /**
-   * Replaces all cuts, so that only servers of the same group can communicate. A single group is cut off from
-   * all other servers. With several groups, servers that are in none keep their links.
+   * Splits the network into groups, each a list of servers: `partition(['S1', 'S2'], ['S3', 'S4', 'S5'])`. All
+   * earlier cuts are repaired, and the links between different groups are cut. If you name only one group, it is cut
+   * off from all other servers. If you name several groups, a server that is in none of them keeps all its links.
    */
   partition(...groups: readonly (readonly Server[])[]): Promise<Answer>
   /**
-   * Sets the delay in milliseconds of world time, and the percentages of messages that are lost or duplicated.
-   * `which` is `{ type: 'servers' }`, `{ type: 'clients' }` or `{ type: 'one', from, to }`, and `rule` is
-   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`. A `rule` of `null` resets the links: a single link becomes
-   * like the others again, and those of `servers` or `clients` become as in a new cluster.
+   * Makes network links slow or unreliable. `which` chooses the links: `{ type: 'servers' }` for those between
+   * servers, `{ type: 'clients' }` for those between clients and servers, or `{ type: 'one', from, to }` for a
+   * single link. The parameter `rule` has their settings, `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent
+   * }`: the shortest and the longest delay of a message in milliseconds of world time, and the percentages of
+   * messages that are lost or that arrive twice. With `null` as `rule`, a single link loses its own settings and
+   * behaves like the other links again, and the links of `servers` or `clients` get the settings of a new cluster.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
-  /** Pauses time for servers, links and clients. */
+  /** Pauses world time. Until `play()`, no timer fires and no message arrives by itself. */
   pause(): Promise<Answer>
-  /** Lets time run again. */
+  /** Lets world time run again after a pause. */
   play(): Promise<Answer>
-  /** World time per real time: 0.01 to 1, where 1 is real time. */
+  /** Sets how fast world time passes, from 0.01 (a hundred times slower than real time) to 1 (real time). */
   setSpeed(speed: number): Promise<Answer>
-  /** Fires a server's timer now: `election` (the default), `heartbeat`, `quorumCheck` or `transfer`. */
+  /**
+   * Makes one of the server's timers fire now. `timer` is `election` (the default: the server starts an election) or
+   * one of a leader's timers: `heartbeat` (it sends heartbeats), `quorumCheck` (it checks that it still hears from a
+   * majority) or `transfer` (it gives up handing over its leadership).
+   */
   timeout(server: Server, timer?: Field<'timeout', 'timer'>): Promise<Answer>
-  /** Transfers leadership to the server `to`. `server` is the one to ask, by default the leader. */
+  /**
+   * Asks the leader to hand its leadership over to the server `to`. If you name a `server`, the request goes to that
+   * server instead of the current leader.
+   */
   transfer(to: Server, server?: Server): Promise<Answer>
-  /** Adds a server, which starts as a learner. By default it becomes a `voter` once it has caught up. */
+  /**
+   * Starts a new server, and asks the leader to add it to the cluster. The server joins as a _learner_, which
+   * receives the log but counts in no majority. If `as` is `'voter'`, the default, the leader makes it a _voter_, a
+   * full member, once its log has caught up. If `as` is `'learner'`, it stays a learner.
+   */
   addServer(as?: Field<'addServer', 'as'>): Promise<Answer>
-  /** Makes a learner a voter once it has caught up. */
+  /** Asks the leader to make this learner a voter. The leader does so once the learner's log has caught up. */
   promote(server: Server): Promise<Answer>
-  /** Makes a voter a learner. Also adds a server that is no member as a learner. */
+  /**
+   * Asks the leader to make this server a learner. The server may be a voter, or a server that is not a member of
+   * the cluster, such as one that you have removed.
+   */
   demote(server: Server): Promise<Answer>
-  /** Removes a server from the configuration. Its thread keeps running. */
+  /**
+   * Asks the leader to remove this server from the cluster's configuration, the list of its members. The removed
+   * server is not shut down, and keeps running.
+   */
   removeServer(server: Server): Promise<Answer>
   /**
-   * Makes these servers the voters, by joint consensus or, with `single`, as a change of one server. `server`
-   * is the one to ask, by default the leader.
+   * Asks the leader to make exactly the servers in `voters` the cluster's voters. `how` is `'joint'` (the default),
+   * which uses Raft's joint consensus, or `'single'`, which changes the configuration in one log entry and is meant
+   * for adding or removing one voter. If you name a `server`, the request goes to that server instead of the current
+   * leader.
    */
   changeVoters(
     voters: readonly Server[],
     how?: Field<'changeVoters', 'how'>,
     server?: Server,
   ): Promise<Answer>
-  /** Unsafe: replaces the configuration that these servers started with. */
+  /**
+   * Overwrites the initial configuration on each of `servers` with one whose voters are `voters`, as if an operator
+   * had edited their settings. This is unsafe: the change doesn't go through the log, so servers can then disagree
+   * about what a majority is.
+   */
   setConfiguration(servers: readonly Server[], voters: readonly Server[]): Promise<Answer>
-  /** Compacts the server's log now. */
+  /** Makes the server take a snapshot of its key-value store now, and compact its log. */
   snapshot(server: Server): Promise<Answer>
-  /** Sets how long a write takes, in milliseconds of world time, and whether the disk is full. */
+  /**
+   * Makes each write to the server's disk take `delayMs` milliseconds of world time longer. If `isFull` is true, the
+   * disk refuses writes, and the server crashes when it next tries one.
+   */
   disk(server: Server, delayMs: number, isFull?: boolean): Promise<Answer>
-  /** Sets the rate of a server's clock: 0.1 to 10, where 1 is correct. */
+  /**
+   * Makes the server's own clock run `rate` times as fast as world time, from 0.1 to 10. With 2, its timers fire
+   * after half the time, and with 1 the clock is correct again.
+   */
   skewClock(server: Server, rate: number): Promise<Answer>
-  /** Changes the given options. Intervals are in microseconds, as in `state().options`. */
+  /**
+   * Changes the Raft options that you name, such as `{ preVote: true }`, and leaves the others as they are.
+   * `state().options` has the names and the current values. Times are in microseconds, so `{ heartbeatInterval:
+   * 20_000 }` means 20 ms.
+   */
   setOptions(options: Field<'setOptions', 'options'>): Promise<Answer>
-  /** Turns one of Raft's safety rules on or off. `state().rules` has their names. */
+  /**
+   * Switches a rule that the servers follow on or off. For example, after `setRule('oneVotePerTerm', false)` a
+   * server may vote twice in a term. `state().rules` has the names of all rules.
+   */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
-  /** Drops the next message to a server. Routine messages don't count: heartbeats, no-ops, new sessions, replies to AppendEntries, and entries that the server already has. `false` cancels the drop, and so does dropping a message yourself. */
+  /**
+   * Makes the network lose the next message to this server. So that the loss hits something that matters, such as
+   * your next write, these routine messages are let through: heartbeats, replies to AppendEntries, and AppendEntries
+   * with only a new leader's empty entry (a no-op), entries that open client sessions, or entries that the server
+   * already has. `dropNext(server, false)` cancels a loss that has not happened yet, and so does a call of `drop`.
+   */
   dropNext(server: Server, isOn?: boolean): Promise<Answer>
-  /** Drops a message. `state().messages` has the ids. */
+  /**
+   * Makes the network lose a message that is _in flight_: sent, but not yet delivered. `message` is the `id` of one
+   * of `state().messages`.
+   */
   drop(message: string): Promise<Answer>
-  /** Delivers a message now, even if it isn't due. Only while time is paused. */
+  /**
+   * Delivers a message now, even if its network delay is not over. Here and in the next three functions, `message`
+   * is the `id` of one of `state().messages`, the messages that are sent but not yet delivered. Only while time is
+   * paused.
+   */
   deliver(message: string): Promise<Answer>
-  /** Keeps a message in flight until `release`. Only while time is paused. */
+  /** Holds a message back, so that it doesn't arrive until you call `release`. Only while time is paused. */
   hold(message: string): Promise<Answer>
-  /** Lets a held message go on. Only while time is paused. */
+  /** Ends the `hold` of a message, so that the message can arrive. Only while time is paused. */
   release(message: string): Promise<Answer>
-  /** Sends a copy of a message. Only while time is paused. */
+  /**
+   * Puts a second copy of a message on the network, so that its receiver can get it twice. Only while time is
+   * paused.
+   */
   duplicate(message: string): Promise<Answer>
-  /** Runs the earliest event that can happen next. Only while time is paused. */
+  /**
+   * Makes one event happen: the delivery of a message, the end of a disk write or the firing of a timer, whichever
+   * would come first if time ran. Only while time is paused.
+   */
   step(): Promise<Answer>
-  /** Makes a client retry or give up a command that has timed out. Only while time is paused. */
+  /**
+   * Lets a client notice that it has waited too long for an answer, so that it sends its command again or gives up.
+   * While time is paused, a client doesn't do that by itself. `client` is the client's name, which is the `from` of
+   * its request in `state().messages`. Only while time is paused.
+   */
   wake(client: string): Promise<Answer>
-  /** Advances the time by this many milliseconds. No timer fires. Only while time is paused. */
+  /**
+   * Moves world time forward by `ms` milliseconds. Timers that run out meanwhile don't fire by themselves: `step` or
+   * `timeout` fires them. Only while time is paused.
+   */
   advance(ms: number): Promise<Answer>
   /**
-   * Whether writes wait for `complete` (`hand`) or complete by themselves (`auto`). Only while time is paused.
+   * Chooses when the servers' disk writes finish. After `setDisk('hand')`, each write waits until you call
+   * `complete`, so you can crash a server before its write is saved. After `setDisk('auto')`, writes finish by
+   * themselves. Only while time is paused.
    */
   setDisk(disk: Field<'setDisk', 'disk'>): Promise<Answer>
-  /** Completes the server's waiting disk write, after `setDisk('hand')`. Only while time is paused. */
+  /**
+   * Finishes the disk write that this server is waiting for. Writes wait like this only after `setDisk('hand')`.
+   * Only while time is paused.
+   */
   complete(server: Server): Promise<Answer>
-  /** Deletes the cluster and creates one with 1 to 9 servers. It has the options and rules that you have set, and none from a scenario or an opened run. */
+  /**
+   * Deletes the cluster with its data, and creates an empty one with this number of servers, from 1 to 9. The new
+   * cluster keeps the options and rules that you have set yourself, but not those that came with a scenario or with
+   * a run that you have opened.
+   */
   newCluster(servers: number): Promise<Answer>
 }
 

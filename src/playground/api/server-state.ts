@@ -24,39 +24,61 @@ import type { ServerSlot } from '../../core/world/world'
 
 /** One server as plain data, under the paper's names. */
 export interface ServerState {
-  /** `S1` to `S9`. */
+  /** The server's name, from `S1` to `S9`. */
   readonly id: string
-  /** Whether it runs or is frozen. */
+  /** True if the server is running, and also if it is frozen. False if it has crashed or has not started yet. */
   readonly isUp: boolean
-  /** `starting`, `up`, `frozen`, `down`, or `refused` if its disk is too damaged to start from. */
+  /**
+   * `starting`, `up` (running), `frozen` (suspended by `freeze`), `down` (crashed), or `refused` (the server would
+   * not start, because its disk is too damaged).
+   */
   readonly status: ServerSlot['status']
-  /** How often it has started. */
+  /** How many times the server has been started. */
   readonly incarnation: number
-  /** The rate of its own clock; 1 is correct. */
+  /** How fast the server's own clock runs, compared with world time: 1 is correct, and 2 is twice as fast. */
   readonly clockRate: number
-  /** `follower`, `preCandidate`, `candidate`, `leader` or `down`. */
+  /**
+   * `follower`, `candidate`, `leader`, `preCandidate` (with the option `preVote`, a server that asks whether it
+   * could win before it starts an election), or `down` if the server is not running.
+   */
   readonly role: 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'down'
-  /** `voter`, `learner` or `none`, according to the configuration that the server itself knows. */
+  /**
+   * What the server is according to its own configuration: a `voter` (a full member), a `learner` (it receives the
+   * log, but counts in no majority), or `none` (not a member).
+   */
   readonly membership: 'voter' | 'learner' | 'none'
-  /** The configuration in force on this server, committed or not; null while it is crashed. */
+  /**
+   * The cluster's members as this server knows them, with the lists `voters` and `learners`. A server uses its
+   * newest configuration, even if that is not committed yet. Null while the server is crashed.
+   */
   readonly configuration: ConfigurationState | null
-  /** Its current term. */
+  /** The server's current term. */
   readonly term: number
-  /** The candidate that it voted for in this term, or null. */
+  /** The name of the candidate that the server voted for in its current term, or null if it has not voted. */
   readonly votedFor: string | null
-  /** The leader that it knows, or null. */
+  /** The name of the server that this server takes for the leader, or null if it knows of none. */
   readonly leader: string | null
-  /** The last entry that it knows is committed; 0 while it is crashed. */
+  /** The index of the last log entry that the server knows to be committed; 0 while the server is crashed. */
   readonly commitIndex: number
-  /** The last entry that it has applied. */
+  /** The index of the last log entry that the server has applied to its key-value store. */
   readonly lastApplied: number
-  /** The entries that are still in the log. */
+  /**
+   * The server's log entries, each with its `index`, `term`, `type` and `command`. Entries that the server has
+   * discarded after a snapshot are not in the list.
+   */
   readonly log: readonly LogEntryState[]
-  /** The index of the last entry, compacted or not. */
+  /** The index of the server's last log entry, even if a snapshot has replaced that entry. */
   readonly lastIndex: number
-  /** The last index and term, length and configuration of its snapshot, or null. */
+  /**
+   * The server's snapshot, or null if it has none. `lastIncludedIndex` and `lastIncludedTerm` name the last entry
+   * that the snapshot covers, `configuration` has the members at that entry, and `length` is the number of
+   * characters of its data.
+   */
   readonly snapshot: SnapshotState | null
-  /** What its disk is known to store: entries, term and vote. */
+  /**
+   * What is saved on the server's disk, according to the recording: the `term`, the vote in `votedFor`, the number
+   * of log `entries`, and in `snapshotIndex` the last index that the saved snapshot covers.
+   */
   readonly disk: {
     readonly term: number
     readonly votedFor: string | null
@@ -64,19 +86,35 @@ export interface ServerState {
     /** The last entry that its snapshot covers; 0 without a snapshot. */
     readonly snapshotIndex: number
   }
-  /** For a leader, the next entry to send to each follower; otherwise null. */
+  /**
+   * If the server leads, an object that has, under each follower's name, the index of the next entry to send to that
+   * follower. Otherwise null.
+   */
   readonly nextIndex: Readonly<Record<string, number>> | null
-  /** For a leader, the last entry that each follower is known to have; otherwise null. */
+  /**
+   * If the server leads, an object that has, under each follower's name, the index of the last entry that the leader
+   * knows this follower to have. Otherwise null.
+   */
   readonly matchIndex: Readonly<Record<string, number>> | null
-  /** For a leader, `probe`, `replicate` or `snapshot` for each follower; otherwise null. */
+  /**
+   * If the server leads, an object that says how it is sending to each follower: `probe` (it is still looking for
+   * the point up to which their logs match), `replicate` (it sends new entries as they come), or `snapshot` (it is
+   * sending its snapshot). Otherwise null.
+   */
   readonly progress: Readonly<Record<string, Progress['state']>> | null
-  /** When a leader's lease ends, in milliseconds of its own clock; null without a lease. */
+  /**
+   * The time at which the server's lease ends, in milliseconds on the server's own clock, or null if it has no
+   * lease. A _lease_ is the period in which a leader may answer reads of the mode `lease` without asking a majority.
+   */
   readonly leaseEnd: number | null
-  /** The server to which it is transferring leadership. */
+  /**
+   * If the server is a leader that is handing over its leadership, the name of the server that is to take over.
+   * Otherwise null.
+   */
   readonly transferringTo: string | null
-  /** The clients' reads that are waiting on this server. */
+  /** The clients' reads that this server has received but not answered yet, each with its `key` and `mode`. */
   readonly reads: readonly { readonly key: string; readonly mode: ReadMode }[]
-  /** Its keys and values; empty while it is crashed. */
+  /** The server's key-value store, as an object such as `{ x: '1' }`. It is empty while the server is crashed. */
   readonly values: Readonly<Record<string, string>>
 }
 

@@ -8,33 +8,63 @@ export type { ServerState } from './server-state'
 
 /** The whole cluster as plain data, under the paper's names. */
 export interface RaftState {
-  /** live: the servers run by themselves; paused: time is paused; review: this is a past moment. */
+  /**
+   * What the screen shows when you call `raft.state()`: `live` is the present while time runs, `paused` is the
+   * present while time is paused, and `review` is a past moment.
+   */
   readonly mode: 'live' | 'paused' | 'review'
   /** World time in milliseconds. */
   readonly worldTime: number
-  /** World time per real time; 0 while paused. */
+  /** How fast world time passes: 1 is real time, 0.5 is half as fast, and 0 means that time is paused. */
   readonly speed: number
-  /** The number of the last event that is included. */
+  /** The number of the latest event whose effect this state includes. */
   readonly events: number
-  /** Every server, running or not, with the fields below. */
+  /** A list of all servers, including crashed ones. [The next section](#stateserversi) has the fields of a server. */
   readonly servers: readonly ServerState[]
-  /** The last committed entry, even if every server that knew of it has crashed. */
+  /**
+   * The index of the last committed log entry. The playground tracks it for the whole cluster, so it stays even if
+   * every server that knew of the commit has crashed.
+   */
   readonly committed: number
-  /** The cuts, such as `S1>S2`, and the delay, loss and duplication of the links. */
+  /**
+   * The state of the network: the settings for delay, loss and duplication of messages, and in `cuts` the links that
+   * are cut. There, `S1>S2` means that messages from S1 don't reach S2.
+   */
   readonly links: World['links']
-  /** Raft's options. Times are in microseconds. */
+  /**
+   * The value of each [option](options-and-rules.md#options), by its name. Times, such as `heartbeatInterval`, are
+   * in microseconds.
+   */
   readonly options: RaftOptions
-  /** Each safety rule, and whether it is on. */
+  /**
+   * For each rule that you can switch off, such as `oneVotePerTerm`, true if the servers follow it and false if it
+   * is off.
+   */
   readonly rules: Rules
-  /** The messages in flight, each with `id`, `from`, `to` and `message`. */
+  /**
+   * The messages that are sent but not yet delivered. Each has an `id`, its sender in `from`, its receiver in `to`,
+   * and its content in `message`.
+   */
   readonly messages: readonly InFlight[]
-  /** The sentences that the page shows as notices. */
+  /**
+   * The texts of the notices that are on the screen. A _notice_ is a short note from the page to you, for example
+   * about why an action had no effect.
+   */
   readonly notices: readonly string[]
-  /** `indexedDb`, or `memory` if the browser stores nothing. */
+  /**
+   * Where the servers' disks are kept: `indexedDb` for the browser's IndexedDB, or `memory` if the browser doesn't
+   * let the page store anything.
+   */
   readonly storage: ClusterState['storage']
-  /** The first place where a server's state differed from a replay of the recording, or null if none did. */
+  /**
+   * Normally null. The playground keeps checking that replaying its recording gives each server the state that the
+   * server really has. If that ever fails, this text describes the first difference.
+   */
   readonly divergence: string | null
-  /** The invariants that broke in the live branch, as `Name: what happened`. Linearizability is not among them. */
+  /**
+   * The invariants that have been broken in the branch in which the servers are running. Each is a text with the
+   * invariant's name, a colon, and what happened. A history that is not linearizable is not reported here.
+   */
   readonly violations: readonly string[]
 }
 
