@@ -1,6 +1,7 @@
 import { Component, Suspense, use, type ComponentType, type ReactNode } from 'react'
 
 import { reasonOf } from '../../core/lib/reason-of'
+import { Loading, tellLoaded } from './Loading'
 import styles from './Region.module.css'
 
 interface RegionProps {
@@ -36,9 +37,12 @@ export class Region extends Component<RegionProps, RegionState> {
 
   private readonly onRetry = () => this.setState({ error: null, hasFailed: false })
 
+  private readonly onLoad = () => this.forceUpdate()
+
   override render() {
     const { loading = null, around, children } = this.props
-    if (!this.state.hasFailed) return <Suspense fallback={loading}>{children}</Suspense>
+    const fallback = <Loading onLoad={this.onLoad}>{loading}</Loading>
+    if (!this.state.hasFailed) return <Suspense fallback={fallback}>{children}</Suspense>
     return around === undefined ? this.failure() : around(this.failure())
   }
 
@@ -89,7 +93,7 @@ function forgetFailures(): void {
 
 /**
  * Like React's `lazy`, but a part that failed to load can be tried again. After `preload` it renders without
- * suspending, which saves the 300 ms for which React keeps a fallback on the screen.
+ * suspending.
  */
 export function lazy<P extends object>(
   load: () => Promise<ComponentType<P>>,
@@ -101,6 +105,7 @@ export function lazy<P extends object>(
       (value) => {
         // React reads a promise with these fields at once.
         void Object.assign(started, { status: 'fulfilled', value })
+        tellLoaded()
         return value
       },
       (error: unknown) => {
