@@ -21,6 +21,8 @@ import { parseScenarioLink } from './scenario-link'
  * be.
  */
 export async function shareAsLink(run: SharedRun, onProgress?: OnProgress): Promise<string | null> {
+  // Each try folds the whole run, and no format makes this link short.
+  if (run.records.length > maxLinkLength) return linkIn(run, briefFormatOf(run), onProgress)
   const link = await linkIn(run, formatOf(run), onProgress)
   const isBrief = formatOf(run) === briefFormatOf(run)
   if (isBrief || (link !== null && link.length <= maxLinkLength)) return link

@@ -15,18 +15,6 @@ export function createTaskQueue(): TaskQueue {
   }
 }
 
-/** Resolves after everything that is queued for this thread now. */
-export function yieldToBrowser(): Promise<void> {
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel()
-    port1.onmessage = () => {
-      port1.close()
-      resolve()
-    }
-    port2.postMessage(null)
-  })
-}
-
 /** The time of a frame, in milliseconds: to do more often what only leads to a picture would be wasted. */
 export const frameMs = 16
 

@@ -1,3 +1,5 @@
+import { yieldToBrowser } from '../adapters/yield-to-browser'
+
 export type OnProgress = (done: number) => void
 
 /**
@@ -14,7 +16,7 @@ export async function inSlices<T>(
     if (next.done === true) return next.value
     if (performance.now() - began < sliceMs) continue
     onProgress(next.value)
-    await new Promise((resolve) => setTimeout(resolve))
+    await yieldToBrowser()
     began = performance.now()
   }
 }

@@ -1,5 +1,5 @@
 import { createCheckedFold } from '../../../core/invariants/checked-fold'
-import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
+import { yieldToBrowser } from '../../../runtime/adapters/yield-to-browser'
 import { newWorld } from '../../../core/world/new-world'
 import { pausedIfForked } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'

@@ -13,7 +13,7 @@ import { openDebugger } from '../open-debugger'
 import '../moves/moves'
 import { drawnRecords } from '../../testing/drawn-run'
 import { playedCluster, type PlayedCluster } from '../../testing/played-cluster'
-import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
+import { yieldToBrowser } from '../../../runtime/adapters/yield-to-browser'
 
 const drawn = drawnRecords(15)
 const { header } = drawn

@@ -3,7 +3,7 @@ import type { WorldRecord } from '../../../core/world/record'
 import { replayFrom } from '../../../core/world/replay'
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
 import type { World } from '../../../core/world/world'
-import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
+import { yieldToBrowser } from '../../../runtime/adapters/yield-to-browser'
 import type { Hit } from './breakpoint-state'
 import type { DebuggerContext } from '../debugger-context'
 

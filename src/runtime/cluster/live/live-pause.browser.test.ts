@@ -6,7 +6,7 @@ import { serverId } from '../../../core/raft/index'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Cluster, ClusterEvent } from '../cluster'
-import { yieldToBrowser } from '../task-queue'
+import { yieldToBrowser } from '../../adapters/yield-to-browser'
 import { openRealCluster } from '../testing/real-cluster'
 import { serverLock } from './shared-names'
 

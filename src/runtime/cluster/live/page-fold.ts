@@ -3,7 +3,8 @@ import { recordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import type { ClusterEvent, RecordedStep } from '../cluster'
 import type { Batch } from '../recorder/recorder'
-import { afterMs, frameMs, yieldToBrowser } from '../task-queue'
+import { yieldToBrowser } from '../../adapters/yield-to-browser'
+import { afterMs, frameMs } from '../task-queue'
 
 /** The milliseconds of each frame that folding may use. */
 const frameBudgetMs = 8

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 
 import { plainHeader } from '../../../core/world/testing/header'
-import { yieldToBrowser } from '../task-queue'
+import { yieldToBrowser } from '../../adapters/yield-to-browser'
 import { createRecorder } from './recorder'
 import { RecorderLoop } from './recorder-loop'
 

@@ -1,5 +1,6 @@
 import type { Audit } from '../cluster'
-import { frameMs, yieldToBrowser } from '../task-queue'
+import { yieldToBrowser } from '../../adapters/yield-to-browser'
+import { frameMs } from '../task-queue'
 import type { Batch, Recorder } from './recorder'
 
 /**

@@ -7,7 +7,6 @@ import type * as Zustand from 'zustand/vanilla'
 
 import { createDice } from '../../../core/lib/dice'
 import type * as Compress from '../../../runtime/adapters/compress'
-import type * as TaskQueue from '../../../runtime/cluster/task-queue'
 import { caughtUp, drawn, holdClock, startClock } from './clock'
 import { moduleStores } from './module-stores'
 
@@ -109,8 +108,7 @@ vi.stubGlobal(
 )
 
 // The clock can't see that a message is on its way through a channel.
-vi.mock('../../../runtime/cluster/task-queue', async (importOriginal) => ({
-  ...(await importOriginal<typeof TaskQueue>()),
+vi.mock('../../../runtime/adapters/yield-to-browser', () => ({
   yieldToBrowser: () => new Promise(setImmediate),
 }))
 
