@@ -391,7 +391,7 @@ describe('the story of', () => {
         "x=3 is in the logs of 1 of 3 servers. It is committed once S1 knows that a majority has it on disk.",
         "S1’s copy of x=3 for S3 is dropped. It never arrives.",
         "S1 stores x=3 on 2 of 3 servers, so it is committed.",
-        "A rule is switched off: “A follower commits only entries that the message confirmed”.",
+        "A rule is switched off: “A follower commits only up to the last entry that the AppendEntries covers”.",
         "State Machine Safety is broken. S3 and S1 applied different entries at index 2.",
         "S3 replaces x=2 with the leader’s entries. Index 2 was committed, so a promise is broken.",
       ]
@@ -870,7 +870,7 @@ settle`)
   it('a long sentence is told to its end', async () => {
     const story = await storyAfter('opt tail=1000000 answerOwnEntry=false')
     expect(sentences(story).at(-1)).toMatchInlineSnapshot(
-      `"1 rule is switched off and future snapshots will leave up to 1000000 of their entries in the log. The rule: “A client gets the answer to its own entry, not to another one at the same index”."`,
+      `"1 rule is switched off and future snapshots will leave up to 1000000 of their entries in the log. The rule: “A client gets the result of its own entry, not that of another entry that has replaced it at the same index”."`,
     )
   })
 

@@ -122,12 +122,13 @@ const serverTable = {
   },
   logLength: {
     kind: 'number',
-    about: 'the number of entries that it holds; `log` in conditions',
+    about: 'the number of entries that it holds; a condition may call this `log`',
     read: persistent(({ log }) => log.entries.size),
   },
   logTerms: {
     kind: 'terms',
-    about: 'the terms of its entries after the snapshot; `log` in `expect` and `say`',
+    about:
+      'the terms of its entries after the snapshot; `expect` and `say` lines may call this `log`',
     read: persistent(({ log, snapshot }) => {
       const from = logIndex(Math.max(firstIndex(log), (snapshot?.lastIncludedIndex ?? 0) + 1))
       return entriesOf(log, from)
@@ -156,7 +157,8 @@ const serverTable = {
   },
   voters: {
     kind: 'servers',
-    about: 'its voters; `S1S4+S1S2S3` in joint consensus: new and old',
+    about:
+      'the voters in its configuration; in joint consensus the new and then the old ones, as in `S1S4+S1S2S3`',
     read: volatile(({ raft }) => {
       const current = currentConfiguration(raft)
       const halves = isJoint(current) ? [current.voters, current.outgoing] : [current.voters]
@@ -183,25 +185,28 @@ const serverTable = {
   pr: {
     kind: 'progress',
     aliases: ['progress'],
-    about: 'how the leader sends to S2: probe, replicate or snapshot',
+    about:
+      'what the leader sends to S2 under flow control: `probe` (one message at a time, to find where the logs match), `replicate` (new entries) or `snapshot`',
     ...ofPeer(({ state }) => state),
   },
   infl: {
     kind: 'number',
     aliases: ['inflight'],
-    about: 'the messages in the leader’s window that S2 has not answered',
+    about:
+      'how many of the leader’s AppendEntries with entries S2 has not answered yet, under flow control',
     ...ofPeer(({ inflight }) => inflight.length),
   },
   sent: {
     kind: 'number',
     argument: 'peer',
-    about: 'its messages to S2 that are in flight',
+    about: 'how many of its messages to S2 are in flight',
     read: ({ id }, peer, world) => messagesOnLink(world, id, peer).length,
   },
   sentIndex: {
     kind: 'number',
     argument: 'peer',
-    about: 'the highest index that its AppendEntries or replies in flight to S2 name, or 0',
+    about:
+      'the highest log index in the AppendEntries, or answers to them, that are in flight from it to S2; 0 if there are none',
     read: ({ id }, peer, world) =>
       Math.max(0, ...messagesOnLink(world, id, peer).map(indexReached)),
   },
@@ -223,7 +228,7 @@ const serverTable = {
   },
   up: {
     kind: 'boolean',
-    about: 'whether it runs, frozen or not',
+    about: 'whether it is running; a frozen server counts as running',
     read: ({ server }) => server !== null,
   },
   starts: {
@@ -238,7 +243,7 @@ const serverTable = {
   },
   writing: {
     kind: 'boolean',
-    about: 'whether it waits for its disk',
+    about: 'whether it is waiting for a write to its disk to finish',
     read: ({ server, writing }) => server !== null && writing !== null,
   },
 } satisfies Record<string, StateField & { read: Read }>
@@ -266,7 +271,7 @@ export const clusterFields = {
   },
   commonIndex: {
     kind: 'number',
-    about: 'the highest index at which all logs have the same term, or 0',
+    about: 'the highest index at which all servers have an entry of the same term, or 0',
     read({ servers }) {
       const logs = Object.values(servers).map(logOf)
       for (let index = Math.max(...logs.map(lastIndex)); index > 0; index--) {

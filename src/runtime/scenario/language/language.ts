@@ -42,11 +42,11 @@ interface LanguageWord {
   readonly means: string
 }
 
-/** The language as a Markdown document. */
+/** The language as a Markdown document. The section about conditions is written in the document itself. */
 export function languageDocument(): string {
   return [
     '# The scenario language',
-    'Except for its last section, this page is generated from `language.ts`. Its examples form one scenario.',
+    'This page describes every kind of line that a scenario can have. The `raft` examples of all sections, read from top to bottom, form one scenario, so each example continues where the one before it ended.',
     ...language.flatMap(sectionText),
   ]
     .join('\n\n')
@@ -72,8 +72,10 @@ function sectionText({ title, says, lines, words }: LanguageSection): readonly s
 const beginning: LanguageSection = {
   title: 'The initial state',
   says: [
-    'The servers come first. A server without a `node` line starts empty. A line that has a log, a vote or a leader, but no `term`, gets the highest term of all `node` lines. An entry without a command shows only its term. The line `ready` ends the initial state. The servers then apply their committed entries. If there is a leader, it knows the logs of the others, and they behave as if they had just heard from it. Without `node` lines, `ready` can be left out.',
-    'A log is written as the terms of its entries. `2:x~3` is an entry of term 2 with the command put x=3. Two entries without a command are equal if their index and term are equal.',
+    'A scenario begins by naming its servers with `cluster` and `spare`. A `node` line then gives one server its initial state. A server without a `node` line starts with an empty log, in term 0.',
+    'If a `node` line has a `log`, a `vote` or `role=leader`, but no `term`, its server gets the highest term that appears in any `node` line.',
+    'The line `ready` ends the description of the initial state. Each server then applies its entries up to the index given as `commit`. If a server has `role=leader`, it already knows how far the logs of the others match its own, and the followers in its term behave as if they had just received a heartbeat from it. Without `node` lines, `ready` can be left out.',
+    'A log is written as the terms of its entries: `log=1,1,2` has two entries of term 1 and one of term 2. To give an entry a command, write `2:x~3`, which is an entry of term 2 that sets the key x to 3. An entry without a command is drawn with only its term, as in the paper’s figures. Two such entries on different servers count as the same entry if their index and term are equal.',
   ],
   lines: [
     { line: 'cluster S1 S2 S3', does: 'the voters' },
@@ -100,7 +102,7 @@ const beginning: LanguageSection = {
 const time: LanguageSection = {
   title: 'Timers and time',
   says: [
-    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `disk=hand`, writes still wait. The same `seed` always gives the same run.',
+    'A `run` line lets the servers run by themselves for the given time: timers fire and messages arrive when they are due. Only writes to a disk still wait for a `complete` line, if you have set `opt disk=hand`. Timeouts and delays are drawn from the number in the `seed` line, so the same seed always gives the same run.',
   ],
   lines: [
     { line: 'hb S1', does: 'the leader sends AppendEntries to all' },
@@ -117,8 +119,9 @@ const network: LanguageSection = {
   title: 'Messages and links',
   says: [
     'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and their answers arrive at once.',
-    'A line selects messages by type (`AE`, `RV|RVR`, or `*` for any), then by link (`S1>S2,S3`, `*>S1`; any if left out). `nth=2` selects only the second match. A line selects only from the messages that exist when it begins, and not from the answers that it causes.',
-    'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. `drop` and `dup` take held messages if nothing in the queue matches. Released and copied messages go to the end of the queue.',
+    'The lines `deliver`, `drop`, `dup`, `hold` and `release` act on all messages that match a pattern. The pattern begins with the type of message: `AE` for AppendEntries, `RV|RVR` for RequestVote or its answer, or `*` for any type. A link may follow: `S1>S2,S3` means from S1 to S2 or S3, and `*>S1` from any server to S1. Without a link, all links match. Add `nth=2` to select only the second matching message. A line selects only from the messages that exist when it begins, and not from the answers that it causes.',
+    'A message is lost if, at the moment of its delivery, its link is cut or its receiver is down. A message stays in the queue while its receiver is frozen, or is waiting for a write to its disk.',
+    '`hold` takes messages out of the queue, so that no line delivers them until `release` puts them back. `drop` and `dup` act on such held messages only if nothing in the queue matches. Released messages, and the copies that `dup` makes, go to the end of the queue.',
   ],
   lines: [
     { line: 'deliver RV S2>S1', does: 'it arrives, and S1’s answer is in flight' },
@@ -138,9 +141,10 @@ const network: LanguageSection = {
 const clients: LanguageSection = {
   title: 'Clients',
   says: [
-    'Each request has a name and goes to the server after `@`. The part of the name before a dot is the client. Serial numbers count up by themselves; `seq=` sets one, to send the same request again.',
-    'A client has a session from the start, unless its first line is `register`. The servers keep the 512 sessions that were used last. A client without a session gets `fail:expired` until it registers again.',
-    'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. `nil` means that there is no value.',
+    'A line such as `put c1.a x=4 @S2` sends a client’s request to the server after the `@`. The word after the keyword, here `c1.a`, is a name that you choose for the request, so that an `expect` line can check its result. The part before the dot, `c1`, names the client. If the name has no dot, the whole name is also the client’s name.',
+    'Each client numbers its requests 1, 2, 3 and so on, and the servers recognise a retry by this serial number. To send a retry, repeat the request with `seq=` and the number of the original.',
+    'The servers remember a client’s serial numbers and results in a session. A client has a session from the start, unless the first line that names the client is a `register` line, which then opens the session. The servers keep only the 512 most recently used sessions, or as many as `limit=` says in a `register` line. A client without a session gets the result `fail:expired` until it registers again.',
+    'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. In place of a value, `nil` says that the key has no value, as in `cas D x=nil 7 @S2`.',
   ],
   lines: [
     { line: 'put c1.a x=4 @S2', does: 'x becomes 4' },
@@ -167,7 +171,8 @@ const clients: LanguageSection = {
 const aroundServers: LanguageSection = {
   title: 'Servers and disks',
   says: [
-    'A server that crashes loses the writes that wait for `complete`. Messages that it has sent stay in flight. If a server restarts and finds only half of a write on its disk, it discards that write. If it may already have confirmed that write, it refuses to start.',
+    'After `opt disk=hand`, each write of a server to its disk waits for a `complete` line. If the server crashes before that line, the write is lost. Messages that a server sent before its crash stay in flight.',
+    'A `crash` line can also damage the disk. For example, `crash S1 tear` leaves only half of the last write there. A server that finds such a half write when it restarts discards that write. But if the server may already have told others that the write was saved, it refuses to start.',
   ],
   lines: [
     { line: 'restart S3', does: 'starts with what is on its disk' },
@@ -194,7 +199,7 @@ const aroundServers: LanguageSection = {
 const members: LanguageSection = {
   title: 'Leadership and members',
   says: [
-    'A leader refuses a membership change until it has committed the previous one, and an entry of its own term. `conf` and `joint` ask the server that they name. `add`, `promote`, `demote` and `remove` ask the leader of the latest term.',
+    'A leader refuses a membership change until it has committed both the previous change and an entry of its own term. The lines `conf` and `joint` ask the server that they name first to make the listed servers the voters. The lines `add`, `promote`, `demote` and `remove` name only the server whose membership changes, and send the request to the leader of the latest term. A learner is a server that gets the log but doesn’t vote.',
   ],
   lines: [
     { line: 'put c2.a y=1 @S1', does: 'an entry of its own term' },
@@ -231,13 +236,13 @@ const members: LanguageSection = {
 const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
-    'The lines between two `say` lines are one step of a lesson. In a text, `{S1.term}` or any other key of `expect` stands for its value at that moment.',
-    'A step has at most one question. Its answers follow it, and `ask` and `order` need at least one `right` answer. The page shuffles the answers, unless they differ only in a number. An answer is a text, a log, or something to click: a server, a link, an entry or a message in flight.',
-    '`step`, `look`, `show`, `hide` and `label` stand after the `say` line of their step. Before the first `say`, `show` and `hide` count from the start.',
-    '`label` draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so add `drop` and `dup` lines. A `label` without settings ends it.',
-    '`suppose` draws Figure 9: the servers that store an entry, and the voters of a supposed leader. With the part `logs`, it compares that leader’s log with that of a server in both groups. The page doesn’t check whether that leader could really be elected.',
-    'A lesson without any `show`, `hide`, `step`, `skip` or `pick` line shows the part `tally` automatically, and also `indexes`, `history` or `futures` if its content calls for them. Once you add such a line, `show` the parts that you want to keep.',
-    `These parts of the picture are drawn unless you hide them: ${list([...usualParts])}. The others need \`show\`.`,
+    'A lesson is a series of steps, each with a text and a picture of the cluster. Each `say` line gives the text of one step, whose picture plays the lines between the previous `say` line and this one. In the text, `{S1.term}` is replaced by the term that S1 has after those lines. The braces can hold any key that an `expect` line can check.',
+    'A step has at most one question: `ask` has the learner choose one answer, `pick` mark all right answers, and `order` put the answers in order. The answers follow the question as `right` and `wrong` lines, and `ask` and `order` need at least one `right` line. The learner sees the answers shuffled, unless they differ only in a number, such as “2 servers” and “3 servers”. An answer is a text, a log, or something to click in the picture: a server, a link, an entry or a message in flight.',
+    'Write the lines `step`, `look`, `show`, `hide` and `label` after the `say` line of the step that they are about. `step` gives the step a name for links, and `look` says which server, link, entry or message the step is about. `show` and `hide` switch parts of the picture on and off. They may also stand before the first `say` line, and then apply from the start of the lesson.',
+    'A `label` line marks links in the picture as losing, duplicating or delaying messages. `label servers` marks all links between servers, `label clients` the links to clients, and `label S1>S2` one direction of one link. Only the picture changes: to really lose or duplicate messages, add `drop` and `dup` lines. To remove the marks, repeat the line without `loss`, `dup` and `delay`.',
+    'A `suppose` line illustrates the paper’s argument (Figure 9) that a new leader has every committed entry. You name a server that is supposed to become leader, the servers that vote for it, and an entry. The picture shows two groups: those voters, and the servers that store the entry. If the picture shows the logs, it also compares the supposed leader’s log with that of a server that is in both groups. The playground doesn’t check whether that leader could really be elected.',
+    'The picture is made of the parts that are listed at the end of this section. A lesson that has no `show`, `hide`, `step`, `skip` or `pick` line gets some parts automatically. It gets `tally` if it has several servers, and `indexes` if a text mentions nextIndex or matchIndex. It gets `history` if clients read or retry in a cluster of up to three servers, unless it is a puzzle. Without `history`, it gets `futures` if a text mentions “random futures” and its first step looks at an entry. As soon as you add one of those five kinds of line, none of these four parts is added automatically, so name the ones that you want in a `show` line.',
+    `These parts of the picture are drawn unless you hide them: ${list([...usualParts])}. Every other part is drawn only after a \`show\` line names it.`,
   ],
   lines: [
     { line: 'title "After the crash"', does: 'the name of the lesson' },
@@ -291,8 +296,9 @@ const lessons: LanguageSection = {
 const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
-    'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution, and the last `say` line is shown at the goal.',
-    'The goal is a condition, as for breakpoints, or a broken property of Figure 3, such as `violated(ElectionSafety)`. It must hold at the end of the solution and not before, or `raft-playground run` fails. `par` and `moves` count moves. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+    'A lesson with a `goal` line is a puzzle. The learner starts from the cluster as it is at the first `say` line, and chooses what happens next. The lines after that `say` line are your solution. The text of the last `say` line is shown when the learner reaches the goal.',
+    'The goal is a condition on the cluster, such as `S2.role == leader`. The goal can also be to break one of the five properties in the paper’s Figure 3, as in `violated(ElectionSafety)`. The goal must be true at the end of your solution and not earlier; otherwise the command `raft-playground run` fails on the file.',
+    '`par` says how many moves your solution takes, and `moves` limits how many the learner may make. A timeout, a crash, a restart, a client’s command or cutting a link is one move. Delivering any number of messages in a row is also one move, and so is dropping any number in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
@@ -310,7 +316,7 @@ const puzzles: LanguageSection = {
 const branches: LanguageSection = {
   title: 'Branches',
   says: [
-    'A mark keeps the whole state of the run, including options and requests. `fork` starts a branch from it, as often as you like.',
+    'A `mark` line saves the whole state of the run under a name, including the options and the clients’ requests. A `fork` line returns to the state with that name, and the following lines form a new branch. You can fork from the same mark as often as you like.',
   ],
   lines: [
     { line: 'mark before', does: 'names this moment “before”' },
@@ -323,10 +329,12 @@ const branches: LanguageSection = {
 const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
-    'A scenario can carry a recorded run. Its `recording` lines may stand anywhere after `cluster`. A lesson can be sent by mail, because line breaks are ignored inside a recording and inside a text in straight quotation marks, and so is a `>` before a line.',
-    'To join lessons, put each recording below its own `event` lines, or each above them. A later `cluster` line begins another lesson with its own servers. If one lesson uses several recordings, the `event` lines of each recording must be in ascending order, because a lower number could belong to another recording. If events and recordings don’t fit together, the editor and `run` report an error. A link to such a lesson still opens, with a notice, if all its steps use the same recording.',
-    '`event` goes to the state after an event of that run, with the run’s own servers, options and clients. A lesson plays the events since its previous `event` line. Name the run’s servers in `cluster` and `spare`, so that `look` and `expect` know them.',
-    'Any other line after an `event` line continues from that event, with time paused. The recording has no sessions for clients that you add, so give each of them a `register` line first. The next `event` line returns to the recording.',
+    'A scenario can contain the recording of a run, so that a lesson can show moments of that run. The recording is compressed text in one or more `recording` lines, which the playground writes when it makes a lesson from your run. These lines may stand anywhere after the `cluster` line.',
+    'A line such as `event 5` puts the cluster into the state after event 5 of the recorded run, with that run’s servers, options and clients. In a lesson, the step with that line plays all events since the previous `event` line. List the recorded run’s servers in the scenario’s `cluster` and `spare` lines too, because `look` and `expect` lines accept only servers that are listed there.',
+    'After an `event` line, you can go on with ordinary lines, such as `crash S1`. They act on the state after that event, with time paused. If such a line sends a request from a client that the recorded run doesn’t have, open a session for that client with a `register` line first. The next `event` line discards your changes and returns to the recording.',
+    'You can paste several lessons with recordings into one file. Their order then tells which `event` lines belong to which recording: either put every recording below its own `event` lines, or put every recording above them. A further `cluster` line begins another lesson with its own servers. If one lesson uses several recordings, the `event` lines of each recording must be in ascending order, because a lower number could belong to another recording.',
+    'If it is unclear which recording an `event` line belongs to, or no `event` line uses one of the recordings, the lesson editor and the command `raft-playground run` report an error. If all `event` lines of such a lesson use the same recording, a link to the lesson still opens, and shows a notice.',
+    'A lesson still works after a mail program has wrapped or quoted its lines. Line breaks are ignored inside a recording and inside a text in straight quotation marks, and a `>` at the beginning of a line is ignored too.',
   ],
   lines: [
     {
@@ -342,19 +350,22 @@ const recordings: LanguageSection = {
 const describedOptions = {
   noop: 'a leader appends an empty entry when it is elected',
   prevote: 'a server asks whether it would win before it raises its term',
-  sticky: 'servers refuse to vote while they hear from a leader',
+  sticky: 'a server that has just heard from its leader ignores requests for votes',
   backtrack:
-    'after a refusal, nextIndex goes back by one entry, `naive`, or by a whole term, `fast`',
-  commitRule: 'when a leader commits: as in the paper, or without the rule of §5.4.2, `naive`',
+    'how far the leader lowers nextIndex when a follower refuses AppendEntries: `naive` by one entry, `fast` by all entries of a term',
+  commitRule:
+    'with `paper`, a leader commits by counting copies only for entries of its own term, as §5.4.2 demands; with `naive`, for any entry',
   sessions: 'a request is executed once, even if it is in the log several times',
   singleFix: 'a leader commits an entry of its own term before it changes the voters',
   truncateAlways: 'a follower cuts its log after every AppendEntries, even without a conflict',
-  flow: 'flow control: probe, replicate and snapshot states, and a window of messages',
-  maxInflight: 'the most messages in the window',
-  maxEntries: 'the most entries in a message, if `flow` is on; none: no limit',
-  forward: 'followers forward reads to the leader',
-  tail: 'the number of applied entries that a snapshot leaves in the log',
-  disk: 'writes are complete at once, `auto`, or wait for `complete`, `hand`',
+  flow: 'flow control: the leader remembers what it has sent to each follower, and limits the unanswered AppendEntries, which are called its window',
+  maxInflight:
+    'the most AppendEntries to one follower that may be unanswered at a time, if `flow` is on',
+  maxEntries: 'the most entries in one AppendEntries, if `flow` is on; `none` means no limit',
+  forward:
+    'a follower answers a read with `mode=readindex` or `mode=lease` itself, after it has asked the leader for the commit index',
+  tail: 'how many of the entries that a new snapshot covers stay in the log, for followers that are slightly behind',
+  disk: 'with `auto`, a server’s writes to its disk finish at once; with `hand`, each waits for a `complete` line',
 }
 
 const otherOptions = optionList
@@ -368,9 +379,9 @@ const otherOptions = optionList
 export const options: LanguageSection = {
   title: 'Options',
   says: [
-    'An `opt` line sets these. The defaults, in parentheses, differ from those of a new cluster in the sandbox. `commitRule`, `sessions`, `singleFix` and `truncateAlways` are short names for rules of Raft, so changing them can make it unsafe.',
-    `The page’s other options can be set, too: ${list(otherOptions)}. Unless you set them, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
-    `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
+    'An `opt` line sets options, as in `opt noop=true backtrack=fast`. The list at the end of this section explains the common options, each with its default in parentheses. Several of these defaults differ from those of a new cluster in the sandbox. Four names in the list, `commitRule`, `sessions`, `singleFix` and `truncateAlways`, stand for rules that Raft needs, so changing them can make Raft unsafe.',
+    `An \`opt\` line can also set the other options of the sandbox’s settings: ${list(otherOptions)}. Unless you set them, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, the on/off options among these are off, sizes have no limit, and servers take no snapshots by themselves. Write times in milliseconds. In place of an option’s name, you can write the label that the option has in the settings: \`opt Check quorum=on\`.`,
+    `Each rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. The rules are ${list(Object.keys(allRules))}.`,
   ],
   lines: [],
   words: wordsOf(describedOptions).map(withDefault),
@@ -382,25 +393,27 @@ export const messageNames: LanguageSection = {
   lines: [],
   words: wordsOf<MessageCode>({
     PV: 'PreVote',
-    PVR: 'its answer',
+    PVR: 'the answer to PreVote',
     RV: 'RequestVote',
-    RVR: 'its answer',
+    RVR: 'the answer to RequestVote',
     AE: 'AppendEntries',
-    AER: 'its answer',
+    AER: 'the answer to AppendEntries',
     IS: 'InstallSnapshot',
-    ISR: 'its answer',
-    TN: 'TimeoutNow, which hands over leadership',
-    RI: 'ReadIndex, which asks the leader up to which entry a read must wait',
-    RIR: 'its answer',
+    ISR: 'the answer to InstallSnapshot',
+    TN: 'TimeoutNow, with which a leader tells its chosen successor to start an election at once',
+    RI: 'ReadIndex, with which a follower asks the leader how far it must apply the log before it answers a read',
+    RIR: 'the answer to ReadIndex',
   }),
 }
 
 export const expectations: LanguageSection = {
   title: 'Expectations',
   says: [
-    'An `expect` line checks any number of `KEY=VALUE` words. `!=` means any other value, and `<`, `<=`, `>` and `>=` compare numbers. `-` means none. A list is compared as a whole, so `leader!=S1` holds while S1 and S2 both lead.',
-    'An expectation fails, even with `!=`, if its value is not known, such as the store of a crashed server. Term, vote, log and snapshot of a crashed server are those on its disk, after the faults. `S2.next.S1=-` says that S2 has no such value.',
-    `The invariants of Figure 3 are ${list(invariantNames)}; the others are ${list(otherCheckerNames)}. A request can fail for these reasons: ${list(failureReasons)}.`,
+    'An `expect` line has one or more checks of the form `KEY=VALUE`, such as `S1.term=2`. In place of `=`, write `!=` to accept any other value, or `<`, `<=`, `>` or `>=` to compare numbers. The value `-` means none, as in `S1.vote=-`. A list is compared as a whole. So if S1 and S2 both lead, `leader` is the list `S1,S2`, and `leader!=S1` holds.',
+    'A check fails, even with `!=`, if there is no value to compare. For example, a crashed server has no key-value store, so every check of `S1.kv.x` fails while S1 is down. The term, vote, log and snapshot of a crashed server can still be checked: they are read from its disk, including any damage that the `crash` line did. To check that a value doesn’t exist, compare it with `-`: `S2.next.S1=-` holds if S2 keeps no nextIndex for S1, as when S2 is a follower.',
+    `The key \`violation\` lists which invariants of the paper’s Figure 3 have been broken: ${list(invariantNames)}. The key \`broken\` does the same for the playground’s other invariants: ${list(otherCheckerNames)}.`,
+    `The result of a failed request is \`fail:\` and one of these reasons: ${list(failureReasons)}.`,
+    'The list after the example has every key, each with a sample value. In the keys that begin with a server’s name, “it” is that server. The names after “also” are other spellings: `S1.state` is the same as `S1.role`.',
   ],
   lines: [
     { line: 'expect leader=S2 S2.role=leader S2.term=5', does: 'who leads' },
@@ -417,9 +430,11 @@ export const expectations: LanguageSection = {
 const details: LanguageSection = {
   title: 'What servers do by themselves',
   says: [
-    'A leader sends AppendEntries when it is elected, with each new entry, after a refusal, after a snapshot has arrived, for a read with `readindex`, and for `hb`. A new commit index alone sends nothing: followers learn it from the next message. Without `flow`, each message has all entries that the follower lacks. With it, nextIndex moves when a message is sent.',
-    'For 150 ms after AppendEntries or InstallSnapshot of its own term, a server refuses pre-votes, and with `sticky` it ignores candidates. A restart ends that time, and takes the commit index back to the snapshot.',
-    'A server that doesn’t lead answers `redirect:` with the leader that it knows, or `?`, and one that is down doesn’t answer. If a leader steps down or crashes, its waiting writes stay `pending` for ever, and its waiting reads fail with `lost-leadership`. During a transfer of leadership, writes fail with `transferring`. A lease lasts for 150 ms from the start of the latest heartbeat round that a majority answered.',
+    'A leader sends AppendEntries when it is elected, when it appends an entry, when a follower has refused AppendEntries or confirmed a snapshot, when a read with `mode=readindex` arrives, and at an `hb` line. A leader sends nothing just because its commit index has risen: followers learn the new index from the next AppendEntries.',
+    'If the option `flow` is off, each AppendEntries has all entries from the follower’s nextIndex on, even those that were sent before. If `flow` is on and the logs are known to match, the leader raises nextIndex as soon as it sends entries, without waiting for the answer.',
+    'For 150 ms (the shortest election timeout) after a server has received AppendEntries or InstallSnapshot from the leader of its current term, it refuses pre-votes. With the option `sticky`, it also ignores RequestVote during that time. A restart ends this waiting time. A restart also resets the server’s commit index to the last index in its snapshot, or to 0 if it has none.',
+    'If a client’s request goes to a server that doesn’t lead, the result is `redirect:S2` if that server takes S2 for the leader, or `redirect:?` if it knows no leader. A server that is down doesn’t answer. If a leader steps down or crashes, the writes that it has not answered keep the result `pending` for ever, and the reads that it has not answered fail with `lost-leadership`. While a leader is handing over its leadership, new writes fail with `transferring`.',
+    'A leader’s lease is the time in which it answers reads with `mode=lease` without asking the other servers. The lease lasts for 150 ms from the moment when the leader sent the latest round of heartbeats that a majority has answered.',
   ],
   lines: [],
   words: [],
@@ -428,22 +443,28 @@ const details: LanguageSection = {
 const spellings: LanguageSection = {
   title: 'Other ways to write it',
   says: [
-    'Letter case matters only in keys, values, texts and the names of requests and marks. Markdown fences and invisible characters are ignored.',
+    'Upper and lower case differ only in the keys and values of the store, in quoted texts, and in the names that you give to requests and marks. The lines of backticks around a Markdown code block are ignored, and so are invisible characters, so you can paste a scenario from a web page or a chat.',
     'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks.',
-    `These words work as keywords, too: ${Object.entries(keywordAliases)
+    `Each of these words can replace the keyword in parentheses: ${Object.entries(keywordAliases)
       .map(([alias, keyword]) => `\`${alias}\` (${keyword})`)
       .join(', ')}.`,
   ],
   lines: [],
   words: wordsOf({
-    'cluster S1, S2, S3': 'commas between words, a colon after the keyword, a semicolon at the end',
-    'expect S1.term == 2 and leader = S1': 'spaces around operators; also `≠`, `≤` and `≥`',
-    'cut S1 -> S2': 'or `→`; `cut` and `heal` take `S1 <-> S2` for both directions',
-    'deliver RequestVote reply': 'the names that the page has for messages and invariants',
-    'wait 1.5 s': 'times in `ms` or `s`',
-    'opt noop=on': 'or `off`, `yes`, `no`',
-    'node S1 currentTerm=2 log=[1, 2]': 'the names of Figure 2, and lists in brackets',
-    'say “Hello.” // a comment': 'curly or single quotation marks, and `//` for `#`',
+    'cluster S1, S2, S3':
+      'you may put commas between words, a colon after the keyword, and a semicolon at the end of a line',
+    'expect S1.term == 2 and leader = S1':
+      'you may put spaces around operators and `and` between checks, and write `==`, `≠`, `≤` and `≥`',
+    'cut S1 -> S2':
+      '`->` and `→` mean the same as `>`; `cut` and `heal` also take `S1 <-> S2` for both directions',
+    'deliver RequestVote reply':
+      'messages and invariants may be written with the names that the screen shows, here in place of `RVR`',
+    'wait 1.5 s': 'a time may have the unit `ms` or `s`',
+    'opt noop=on': '`on` and `yes` mean `true`; `off` and `no` mean `false`',
+    'node S1 currentTerm=2 log=[1, 2]':
+      'a server’s variables may have the names that they have in the paper’s Figure 2, and a list may be in brackets',
+    'say “Hello.” // a comment':
+      'a text may be in curly or single quotation marks, and a comment may begin with `//`',
   }),
 }
 
@@ -452,8 +473,8 @@ export const language: readonly LanguageSection[] = [
     title: 'A file',
     says: [
       'A scenario is a text file, `NAME.raft`. Each line has a keyword and its arguments, separated by spaces. `#` starts a comment.',
-      'Except during a `run` line, time is paused, and only the lines make things happen. The messages that a line causes stay in flight until a later line delivers them. So a file has the same result on simulated and real servers.',
-      'A scenario starts a new run. A failed expectation is reported, and the run continues.',
+      'Except during a `run` line, time is paused, and only the lines make things happen. The messages that a line causes stay in flight until a later line delivers them. So a file has the same result wherever it runs: on the real servers in the browser, or on the simulated servers of the command `raft-playground run`.',
+      'Playing a scenario starts a new run. An `expect` line says what should be true at its place in the file. If that is not true, the failure is reported, and the scenario continues with the next line.',
     ],
     lines: [],
     words: [],
@@ -476,9 +497,9 @@ export const language: readonly LanguageSection[] = [
   {
     title: 'Mistakes',
     says: [
-      'The whole text is checked before its first line runs. Each mistake is reported with its line and column. The editor of lessons also plays all steps, and lists the lines that fail.',
-      'A line that can’t be carried out, as when no message matches, ends the run with the reason. A refused membership change doesn’t end it; check that with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
-      'A file has at most 256 KiB and 5,000 lines of 2,000 characters. There are at most nine servers, `S1` to `S9`.',
+      'The syntax of the whole file is checked before its first line runs. Each mistake is reported with its line and column. The lesson editor also plays all steps of a lesson, and lists the lines that fail when they run.',
+      'If a line can’t be carried out, such as a `deliver` line that matches no message, the scenario stops there and reports the reason. Three cases don’t stop it. A leader may refuse a membership change, which you can check with `expect conf=`. A `hold` line may match no message. And a line that fires a timer does nothing if the server is down or has no such timer, as with `hb` for a follower.',
+      'A file has at most 256 KiB and 5,000 lines, and a line has at most 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],
     lines: [],
     words: [],
@@ -510,17 +531,19 @@ function expectationWords(): readonly LanguageWord[] {
     .filter(([name]) => name !== 'inFlight')
     .map(([name, { kind, about }]) => ({ word: `${name}=${examples[kind]}`, means: about }))
   const ofRun = wordsOf({
-    'S1.rejects=0': 'the AppendEntries that it refused because its log didn’t match',
+    'S1.rejects=0': 'how many AppendEntries it has refused because its log didn’t match',
     'leader=S1': 'all servers that lead now, in any term; or `none`',
     'inflight=0':
-      'messages in the queue; `inflight.AE=2` of one kind, `inflight.RV|RVR.S1>S2=0` on one link',
+      'how many messages wait to be delivered; `inflight.AE=2` counts only AppendEntries, and `inflight.RV|RVR.S1>S2=0` only those two types from S1 to S2',
     'op.A=ok:3':
-      'the result of request A: `ok`, `ok:VALUE`, `redirect:S2`, `redirect:?`, `fail:REASON`, `pending`',
-    'conf=ok': `the answer to the last membership change; or ${list(changeOutcomes.slice(1))}`,
-    'transfer=ok': `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. If a transfer is refused and no line expects that, the scenario ends`,
+      'the result of the request named A: `ok` for any success, `ok:VALUE` for one with that value, `redirect:S2` if the server named S2 as the leader, `redirect:?` if it knew no leader, `fail:REASON`, or `pending` without an answer',
+    'conf=ok': `the answer to the last request for a membership change: \`ok\` if it was accepted, or else one of ${list(changeOutcomes.slice(1))}`,
+    'transfer=ok': `the answer to the last \`transfer\` line: \`ok\` if the leader began to hand over, or else one of ${list(transferOutcomes.slice(1))}. If a transfer is refused and no \`expect\` line checks for that, the scenario stops there`,
     'violation=none': 'the invariants of Figure 3 that were violated so far',
-    'broken=none': 'the same for the other invariants',
-    'lin=true': 'whether the answers to clients are linearizable; `unknown` if the search gave up',
+    'broken=none':
+      'the invariants outside Figure 3, such as `Durability`, that were violated so far',
+    'lin=true':
+      'whether the answers to clients are linearizable; `unknown` if the check took too long and gave up',
   })
   return [...fields, ...ofRun, ...ofCluster]
 }

@@ -2,29 +2,36 @@ import type { PicturePart } from './picture-parts'
 
 /** What the language reference says of each part of a picture. */
 export const picturePartWords: Readonly<Record<PicturePart, string>> = {
-  ring: 'the servers, their faults and their clients; without them, the logs get the whole picture',
-  logs: 'the logs; without them, the rows show roles, timers and votes',
-  roles: 'the crown, and the words and colours of the roles',
+  ring: 'the circle of servers, with their faults and their clients; if you hide it, the logs fill the picture',
+  logs: 'each server’s log, as a row of entries; if you hide the logs, each row shows the server’s role, timer and vote instead',
+  roles: 'the leader’s crown, and the words and colours that show each server’s role',
   terms: 'the terms of servers, messages and entries',
   timers: 'the election timers',
   links: 'the links between the servers',
-  messages: 'the messages that are still in flight when the step has been played',
-  names: 'the names of messages, such as RequestVote; without them, messages have plain words',
+  messages: 'the messages that are still in flight at the end of the step',
+  names:
+    'the names of messages, such as RequestVote; if you hide them, messages are labelled in everyday words',
   commit: 'which entries are committed',
   values: 'the values in the state machines',
-  members: 'the voters',
+  members: 'which servers are voters',
   verdict: 'whether the safety rules hold',
-  tally: 'the votes of a leader; those of a candidate are always drawn',
-  copies: 'how many servers hold the entry at `look`, or else the leader’s last entry',
+  tally:
+    'the votes with which a leader was elected; a candidate’s votes are drawn even without this part',
+  copies:
+    'how many servers hold the entry that the step’s `look` line names; if it names no entry, how many hold the leader’s last entry',
   indexes: 'the leader’s nextIndex and matchIndex',
-  fields: 'the fields of the message at `look`, against the log of its receiver',
+  fields:
+    'the fields of the message that the step’s `look` line names, compared with the log of its receiver',
   applied: 'each server’s commitIndex and lastApplied',
-  serials: 'serial numbers, without the session tables',
-  sessions: 'serial numbers and session tables',
+  serials: 'the serial numbers that clients give their requests',
+  sessions:
+    'the serial numbers of requests, and the table in which each server remembers what it has executed for each client',
   snapshot: 'the contents of a snapshot',
-  lease: 'the leader’s lease',
+  lease: 'the leader’s lease, during which it may answer reads without asking the others',
   history:
-    'the requests of the clients, and their answers; without ring and logs, they get the whole picture',
-  futures: 'which entries are safe, and which can be lost (_What is safe?_)',
-  timing: 'sliders for timeout and delay, in place of the picture',
+    'the requests of the clients, and their answers; if you hide `ring` and `logs`, they fill the picture',
+  futures:
+    'which entries are safe, and which can still be lost, as _What is safe?_ shows in the sandbox',
+  timing:
+    'sliders with which the learner tries out election timeouts and message delays; they replace the picture of the cluster',
 }
