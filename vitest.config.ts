@@ -33,7 +33,6 @@ const browserTests = 'src/**/*.browser.test.ts'
 const screenTests = 'src/**/*.screen.test.ts'
 /** Tests in Node that take seconds. `npm run check` runs them. */
 const slowTests = '{src,kit}/**/*.slow.test.ts'
-const slowScreenTests = 'src/**/*.slow.screen.test.ts'
 const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
 /** Tests that run clusters of real processes. `npm run check` runs them. */
 const processTests = 'kit/**/*.process.test.ts'
@@ -77,8 +76,7 @@ export default defineConfig({
           processTests,
         ],
       }),
-      inNode('screen', { ...onScreen, include: [screenTests], exclude: [slowScreenTests] }),
-      inNode('slow-screen', { ...onScreen, include: [slowScreenTests] }),
+      inNode('screen', { ...onScreen, include: [screenTests] }),
       inNode('slow', { include: [slowTests] }),
       inNode('simulation', { include: [simulationTests] }),
       {

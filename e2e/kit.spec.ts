@@ -65,7 +65,7 @@ test('faults of the leader', async ({ cluster }) => {
   )
 })
 
-test('failover under load @journey', async ({ cluster }) => {
+test('failover under load', async ({ cluster }) => {
   const load = await cluster.load({ commands: 1000, inFlight: 20 })
   await using crashed = await cluster.crash('leader')
   await expect(cluster).toHaveLeader({ not: crashed.server })

@@ -8,7 +8,7 @@ const tempting = figure8.position('tempting-rule')
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a lesson is done by keyboard alone, with a prediction @journey', async ({
+test('a lesson is done by keyboard alone, with a prediction', async ({
   raft,
   learn,
   view,

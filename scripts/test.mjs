@@ -1,5 +1,5 @@
 // @ts-check
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
@@ -25,8 +25,8 @@ const build = command('build', 'vite/bin/vite.js', ['build', '--logLevel', 'warn
 const site = [chromium, build]
 
 /**
- * Each part is a job of `.github/workflows/checks.yml`. Checks that keep only one core busy share an inner list, and
- * run side by side. The longest come first, so that both cores are busy to the end.
+ * `.ci/run` and `.github/workflows/checks.yml` name each part. Checks that keep only one core busy share an inner list,
+ * and run side by side. The longest come first, so that both cores are busy to the end.
  *
  * @type {Readonly<Record<string, readonly (readonly Check[])[]>>}
  */
@@ -38,11 +38,12 @@ const parts = {
       build,
       command('lint', 'oxlint/bin/oxlint', ['--deny-warnings']),
     ],
-    [vitest(['unit', 'screen'])],
+    [vitest(['unit'])],
     [chromium],
-    [playwright('journeys', ['--grep', '@journey', ...specsWithJourneys()])],
+    // Without the file's name, Playwright would load all the others too.
+    [playwright('journey', ['e2e/screen.spec.ts', '--grep', '@journey'])],
   ],
-  slow: [[vitest(['slow', 'slow-screen', 'simulation'])]],
+  slow: [[vitest(['screen', 'slow', 'simulation'])]],
   browser: [[chromium], [vitest(['browser'], [chromium])]],
   e2e: [
     [chromium],
@@ -111,13 +112,4 @@ function vitest(projects, needs = []) {
  */
 function playwright(name, args) {
   return command(name, '@playwright/test/cli.js', ['test', '-c', 'e2e', ...args], site)
-}
-
-/** Playwright would take longer to load all the other files than to run the journeys. */
-function specsWithJourneys() {
-  const folder = join(root, 'e2e')
-  return readdirSync(folder).filter(
-    (file) =>
-      file.endsWith('.spec.ts') && readFileSync(join(folder, file), 'utf8').includes('@journey'),
-  )
 }
