@@ -88,18 +88,6 @@ test('a broken rule comes before a failed assertion', async ({ cluster, expectRe
   expect(await cluster.servers('all')).toEqual([])
 })
 
-test('a broken rule in another cluster comes first', async ({ cluster, another, expectReport }) => {
-  expectReport(({ messages, lines }) => {
-    expect(messages[0]).toContain('Terms and Votes is broken')
-    expect(lines[0]).toContain("cluster.deliver('RequestVote'")
-  })
-  await cluster.open('cluster S1\ntimeout S1')
-  await cluster.play()
-  await (await cluster.load({ commands: 3 })).finish()
-  await cluster.delete('key-0')
-  await voteTwice(await another(byHand))
-})
-
 test('the run opens at a failed matcher, before the undo', async ({ cluster, expectReport }) => {
   expectReport(({ lines, story, down, testSteps }) => {
     expect(lines).toEqual(["await expect(cluster).toHold('x', '1', { timeout: 0 })"])
@@ -122,16 +110,6 @@ test('the run opens at a failed matcher, before the undo', async ({ cluster, exp
   }
 })
 
-test('the run opens at any other assertion too', async ({ cluster, expectReport }) => {
-  expectReport(({ down }) => expect(down).toEqual(['S2', 'S3']))
-  {
-    await using _ = await cluster.crash('S1')
-  }
-  await using one = await cluster.crash('S2')
-  await using other = await cluster.crash('S3')
-  expect(one.server).toBe(other.server)
-})
-
 test('a command that is awaited later has its own line', async ({ cluster, expectReport }) => {
   expectReport(({ messages, lines }) => {
     expect(messages[0]).toMatch(/^NotCommitted: put x has no answer/)
@@ -140,22 +118,6 @@ test('a command that is awaited later has its own line', async ({ cluster, expec
   const put = cluster.put('x', '1')
   await Promise.allSettled([put])
   await put
-})
-
-test('a misused matcher has its line', async ({ cluster, expectReport }) => {
-  expectReport(({ lines }) => expect(lines).toEqual(["await expect(cluster).toHaveLeader('S9')"]))
-  await expect(cluster).toHaveLeader('S9')
-})
-
-test('a failed final check has the line of the test', async ({ cluster, expectReport }) => {
-  expectReport(({ messages, lines }) => {
-    expect(messages[0]).toContain('Lost commands: 0.')
-    expect(lines[0]).toContain("test('a failed final check")
-  })
-  await cluster.open('cluster S1\ntimeout S1')
-  await cluster.play()
-  await (await cluster.load({ commands: 3 })).finish()
-  await cluster.delete('key-0')
 })
 
 test('a timeout says what was waited for, and what helps', async ({ cluster, expectReport }) => {
@@ -167,6 +129,52 @@ test('a timeout says what was waited for, and what helps', async ({ cluster, exp
   await cluster.until(({ messages }) => messages.length > 0)
   test.setTimeout(1)
   await new Promise(() => {})
+})
+
+test.describe('without a page', () => {
+  test.use({ raft: { simulated: true, ...byHand } })
+
+  test('a broken rule in another cluster comes first', async ({
+    cluster,
+    another,
+    expectReport,
+  }) => {
+    expectReport(({ messages, lines }) => {
+      expect(messages[0]).toContain('Terms and Votes is broken')
+      expect(lines[0]).toContain("cluster.deliver('RequestVote'")
+    })
+    await cluster.open('cluster S1\ntimeout S1')
+    await cluster.play()
+    await (await cluster.load({ commands: 3 })).finish()
+    await cluster.delete('key-0')
+    await voteTwice(await another(byHand))
+  })
+
+  test('the run opens at any other assertion too', async ({ cluster, expectReport }) => {
+    expectReport(({ down }) => expect(down).toEqual(['S2', 'S3']))
+    {
+      await using _ = await cluster.crash('S1')
+    }
+    await using one = await cluster.crash('S2')
+    await using other = await cluster.crash('S3')
+    expect(one.server).toBe(other.server)
+  })
+
+  test('a misused matcher has its line', async ({ cluster, expectReport }) => {
+    expectReport(({ lines }) => expect(lines).toEqual(["await expect(cluster).toHaveLeader('S9')"]))
+    await expect(cluster).toHaveLeader('S9')
+  })
+
+  test('a failed final check has the line of the test', async ({ cluster, expectReport }) => {
+    expectReport(({ messages, lines }) => {
+      expect(messages[0]).toContain('Lost commands: 0.')
+      expect(lines[0]).toContain("test('a failed final check")
+    })
+    await cluster.open('cluster S1\ntimeout S1')
+    await cluster.play()
+    await (await cluster.load({ commands: 3 })).finish()
+    await cluster.delete('key-0')
+  })
 })
 
 test.describe('in virtual time', () => {

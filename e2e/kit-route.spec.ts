@@ -89,16 +89,20 @@ test('the requests of a page are answered by the cluster', async ({ cluster, app
   })
 })
 
-test('a fault that met no request fails the test', async ({ cluster, app }) => {
-  await cluster.route(app, `${api}**`)
-  await cluster.loseNextReply()
-  await expectFinalFailure(cluster, 'loseNextReply met no request')
-})
+test.describe('in virtual time', () => {
+  test.use({ raft: { simulated: true, seed: 1, servers: 3 } })
 
-test('an address without a path in the interface fails the test', async ({ cluster, app }) => {
-  await cluster.route(app, '**/store/*')
-  expect(await send(app, '/store/x')).toBe('failed')
-  await expectFinalFailure(cluster, 'https://app.test/store/x has no /api/v1/')
+  test('a fault that met no request fails the test', async ({ cluster, app }) => {
+    await cluster.route(app, `${api}**`)
+    await cluster.loseNextReply()
+    await expectFinalFailure(cluster, 'loseNextReply met no request')
+  })
+
+  test('an address without a path in the interface fails the test', async ({ cluster, app }) => {
+    await cluster.route(app, '**/store/*')
+    expect(await send(app, '/store/x')).toBe('failed')
+    await expectFinalFailure(cluster, 'https://app.test/store/x has no /api/v1/')
+  })
 })
 
 test.describe('with the cluster in a context of its own', () => {

@@ -15,8 +15,8 @@ const fails = (assertion: Promise<unknown>, reason: string | RegExp) =>
 const elected = 'cluster S1 S2 S3\ntimeout S1\nsettle\n'
 const twoLeaders = 'cluster S1 S2 S3 S4\nopt oneVotePerTerm=false\ntimeout S1\ntimeout S4\nsettle\n'
 
-test.describe('with time paused', () => {
-  test.use({ raft: { patient: true, speed: 0 } })
+test.describe('in virtual time, paused', () => {
+  test.use({ raft: { simulated: true, seed: 1, speed: 0 } })
 
   test('matchers and names', async ({ cluster, another }) => {
     await test.step('unknown names are errors, also under not', async () => {
@@ -78,6 +78,32 @@ test.describe('with time paused', () => {
       expect((await cluster.leader()).configuration?.voters).toEqual(['S1', 'S2'])
     })
   })
+})
+
+test.describe('in virtual time', () => {
+  test.use({ raft: { simulated: true, seed: 1, servers: 3 } })
+
+  test('toCommit fails, with and without not', async ({ cluster }) => {
+    await cluster.crash('S3')
+    await fails(expect(cluster).not.toCommit(), 'A command was committed.')
+    await fails(expect(cluster).toCommit({ on: 'S3' }), 'S3 is down')
+    await using down = await cluster.crash(['S1', 'S2'])
+    // Together, since each waits until the client gives up.
+    await Promise.all([
+      fails(expect(cluster).toCommit(), 'no majority: S1, S2 and S3 are down'),
+      fails(cluster.put('x', '1'), 'no majority: S1, S2 and S3 are down'),
+    ])
+    await fails(
+      cluster.crash(['S1', 'S77']),
+      'There is no server S77: there are S1, S2, S3, leader',
+    )
+    await cluster.restart(down.servers)
+    await expect(cluster).toCommit()
+  })
+})
+
+test.describe('with time paused', () => {
+  test.use({ raft: { patient: true, speed: 0 } })
 
   const waysOut: Readonly<Record<string, (cluster: Cluster) => Promise<unknown>>> = {
     'a reload': (cluster) => cluster.reload(),
@@ -115,21 +141,6 @@ test('a recording that differs from the servers fails the test', async ({ cluste
   await fails(expect(cluster).not.toBreak('Election Safety'), 'Not known')
   await fails(expect(cluster).toBeLinearizable(), 'The recording differs')
   await expectFinalFailure(cluster, 'The recording differs from the servers')
-})
-
-test('toCommit fails, with and without not', async ({ cluster }) => {
-  await cluster.crash('S3')
-  await fails(expect(cluster).not.toCommit(), 'A command was committed.')
-  await fails(expect(cluster).toCommit({ on: 'S3' }), 'S3 is down')
-  await using down = await cluster.crash(['S1', 'S2'])
-  // Together, since each waits until the client gives up.
-  await Promise.all([
-    fails(expect(cluster).toCommit(), 'no majority: S1, S2 and S3 are down'),
-    fails(cluster.put('x', '1'), 'no majority: S1, S2 and S3 are down'),
-  ])
-  await fails(cluster.crash(['S1', 'S77']), 'There is no server S77: there are S1, S2, S3, leader')
-  await cluster.restart(down.servers)
-  await expect(cluster).toCommit()
 })
 
 test.describe('with one server', () => {
