@@ -30,6 +30,15 @@ test('axe finds nothing in light and dark, and one voice speaks', async ({ raft,
       await view.expectOneVoice()
       await view.expectNoScroll()
     })
+
+  await test.step('in joint consensus', async () => {
+    const joint =
+      'cluster S1 S2 S3\nspare S4\nopt noop=true\ntimeout S1\nsettle\njoint S1 S1,S2,S3,S4'
+    await raft.audit()
+    await raft.page.evaluate((text) => window.raft.scenario(text), joint)
+    await expect(view.halves).toHaveCount(2)
+    expect(await view.axe()).toEqual([])
+  })
 })
 
 sizes.forEach(({ name, viewport }) =>
@@ -57,7 +66,7 @@ test.describe('a phone', () => {
     debug,
     view,
   }) => {
-    await raft.open({ speed: 0 })
+    await raft.open()
     await raft.setOptions({ preVote: false, sticky: false, checkQuorum: false })
     await view.button('Details').click()
     await byHand.open()
@@ -72,5 +81,11 @@ test.describe('a phone', () => {
     expect(await view.cutOffWords()).toEqual([])
     expect(await view.smallTargets(44)).toEqual([])
     await view.expectNoScroll()
+  })
+
+  test('axe finds nothing in a question, in light and dark', async ({ raft, learn, view }) => {
+    await raft.visit('./?speed=0#/learn/practice-majority-1')
+    await expect(learn.act('Show me')).toBeVisible()
+    expect(await view.axeInLightAndDark()).toEqual([])
   })
 })

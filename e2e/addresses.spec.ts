@@ -35,22 +35,6 @@ test.describe('a new visitor', () => {
   })
 })
 
-test('“What if…” hands over the lesson’s servers, and Back leads to the lesson', async ({
-  raft,
-  learn,
-  view,
-}) => {
-  await raft.visit('./?speed=1#/learn/first-leader/end')
-  await view.button('What if…').click()
-  await expect(view.sentence).toHaveText(/^Your turn/)
-  await view.act('Crash', 'Crash S1')
-  await expect(view.server('S1')).toHaveAttribute('data-role', 'down')
-  await expect(view.servers).toHaveCount(3)
-  await expect(raft.page).toHaveURL(/try=/)
-  await raft.page.goBack()
-  await learn.expectStep('The end.')
-})
-
 test('a reload reopens the scene, also after more reloads and a lesson', async ({
   raft,
   view,

@@ -75,7 +75,7 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side, and in on
   })
 
   await test.step('and so is the file', async () => {
-    await elsewhere.open({ speed: 0 })
+    await elsewhere.open()
     await elsewhere.share.drop(file)
     await expect(elsewhere.share.review).toBeVisible()
     await sameComparison()

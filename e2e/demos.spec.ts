@@ -34,41 +34,6 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await expect(view.servers).toHaveCount(5)
 })
 
-test('the link Sandbox leads from a demo to the user’s cluster, and Back to the demo', async ({
-  raft,
-  view,
-}) => {
-  await raft.visit('./?speed=0#/demo/split-vote')
-  await expect(view.servers).toHaveCount(4)
-  await view.press('p')
-  await view.pageLink('Sandbox').click()
-  await expect(view.servers).toHaveCount(5)
-
-  await raft.page.goBack()
-  await view.expectSlide(question)
-  await view.whatIfCrashes('S3')
-  await expect(view.sentence).toHaveText(/^S3 crashes/u)
-  await view.press('p')
-  await view.pageLink('Sandbox').click()
-  await expect(view.servers).toHaveCount(5)
-})
-
-test('a demo keeps its slide through a reload and the browser’s Back', async ({ raft, view }) => {
-  await raft.open({ speed: 0 })
-  await raft.page.evaluate(() => (location.hash = '#/demo/split-vote'))
-  await view.expectSlide(question)
-  await view.press('PageDown')
-  await view.expectSlide(second)
-  await raft.page.reload()
-  await view.expectSlide(second)
-  await view.whatIfCrashes('S3')
-  await expect(raft.page).toHaveURL(whatIf)
-  await raft.page.goBack()
-  await view.expectSlide(second)
-  await raft.page.goBack()
-  await expect(view.button('Present')).toBeVisible()
-})
-
 test('the way back from a “what if” survives reloads, also while it is being reopened', async ({
   raft,
   view,

@@ -6,7 +6,7 @@ import { expect, test } from './pages/test'
 test.use({ profile: 'kept' })
 
 test('a put is on a majority of disks before it is acknowledged', async ({ raft }) => {
-  await raft.open()
+  await raft.open({ speed: 1 })
   const leader = await raft.pauseWithLeader()
   const [one = '', two = '', ...others] = await raft.othersThan(leader.id)
   await raft.partition([leader.id, one, two], others)
@@ -38,7 +38,7 @@ test('crashes and restarts under load lose no acknowledged write', async ({ raft
 
 test('the disks outlast the page and the browser', async ({ raft, restartBrowser }) => {
   await test.step('a reload brings back the same terms, votes, logs and values', async () => {
-    await raft.open({ speed: 0 })
+    await raft.open()
     await playFromStop(raft)
     const load = await raft.startLoad({ commands: 60, inFlight: 8 })
     await load.finish()

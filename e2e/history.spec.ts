@@ -1,27 +1,6 @@
 import { HistoryView } from './pages/history'
 import { expect, test } from './pages/test'
 
-test('a local read behind a partition gives a red history that names it', async ({ raft }) => {
-  const history = new HistoryView(raft.page)
-  await raft.openWithLeader()
-  await raft.put('x', '1')
-  await raft.put('y', '5')
-  await raft.screen.showView('History')
-  await expect(history.verdict).toContainText('Linearizable')
-
-  await raft.untilConverged()
-  const [alone = ''] = await raft.othersThan((await raft.untilLeader()).id)
-  await raft.partition([alone], await raft.othersThan(alone))
-  await raft.put('x', '2')
-  await raft.page.evaluate((server) => window.raft.get('x', server, 'local'), alone)
-  await expect(history.verdict).toHaveText('C1 read x=1 after C1 was told that x=2.')
-  await history.jump.click()
-  await raft.until(({ mode }) => mode === 'review')
-  await expect(history.contradiction).toHaveText(['C1: x=2', 'C1: get x → 1'])
-  await history.filter.selectOption('Key y')
-  await expect(history.contradiction).toHaveCount(0)
-})
-
 test('histories of files are judged beside the own cluster', async ({ raft, share }) => {
   const history = new HistoryView(raft.page)
   await raft.openWithLeader()

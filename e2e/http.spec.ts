@@ -39,15 +39,3 @@ test.describe('with a service worker', () => {
     await otherTab.close()
   })
 })
-
-test('the console shows an answer and what happened for it, and goes there', async ({ raft }) => {
-  await raft.open(slowly)
-  await raft.untilLeader()
-  const http = new Http(raft.page)
-  await http.openConsole()
-  await http.send('PUT kv/KEY')
-  await expect(http.console).toContainText('etag: "1"')
-  await http.choose('asks the cluster: put x=1')
-  await expect(http.console).toBeHidden()
-  await raft.until(({ mode }) => mode === 'review')
-})

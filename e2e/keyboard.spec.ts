@@ -1,7 +1,7 @@
 import { expect, test } from './pages/test'
 
 test('keys alone are enough for the sandbox', async ({ raft, view }) => {
-  await raft.open()
+  await raft.open({ speed: 1 })
 
   await test.step('keys alone: a put, a crash, a cut link, a pause', async () => {
     const leader = await raft.untilLeader()
@@ -55,24 +55,24 @@ test('what is typed before the list of commands is there goes into it, and does 
   view,
 }) => {
   const letArrive = await view.holdBack('ActionPalette')
-  const leader = await raft.openWithLeader()
+  await raft.open()
   // Once the page reacts to clicks, it also handles keys.
-  await view.server(leader.id).click()
-  await expect(view.server(leader.id)).toHaveAttribute('aria-pressed', 'true')
+  await view.server('S2').click()
+  await expect(view.server('S2')).toHaveAttribute('aria-pressed', 'true')
   await view.press('Control+k')
-  await view.type(`crash ${leader.id}`)
+  await view.type('crash S2')
   await letArrive()
 
-  await expect(view.wanted).toHaveValue(`crash ${leader.id}`)
-  expect(await raft.server(leader.id)).toMatchObject({ isUp: true })
+  await expect(view.wanted).toHaveValue('crash S2')
+  expect(await raft.server('S2')).toMatchObject({ isUp: true })
   await view.press('Enter')
-  await expect(view.server(leader.id)).toHaveAttribute('data-role', 'down')
+  await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
 })
 
 test('no letter is lost while the search appears for the first time', async ({ raft, view }) => {
-  const leader = await raft.openWithLeader()
-  await view.server(leader.id).click()
-  await expect(view.server(leader.id)).toHaveAttribute('aria-pressed', 'true')
+  await raft.open()
+  await view.server('S2').click()
+  await expect(view.server('S2')).toHaveAttribute('aria-pressed', 'true')
   await view.press('Control+k')
   let typed = ''
   while (!(await view.wanted.isVisible())) {

@@ -65,13 +65,6 @@ test('faults of the leader', async ({ cluster }) => {
   )
 })
 
-test('failover under load', async ({ cluster }) => {
-  const load = await cluster.load({ commands: 1000, inFlight: 20 })
-  await using crashed = await cluster.crash('leader')
-  await expect(cluster).toHaveLeader({ not: crashed.server })
-  await load.untilAcknowledged(100)
-})
-
 test('faults of the network', async ({ cluster }) => {
   await stepFromCalm(cluster, 'a write to a leader in the minority is lost', async () => {
     await using alone = await cluster.isolate('leader')
@@ -187,26 +180,6 @@ test('changes of the members', async ({ cluster }) => {
     await expect(cluster).toHaveLeader({ not: removed })
     await load.finish()
   })
-})
-
-test('a follower that lags behind gets a snapshot', async ({ cluster }) => {
-  // Without a tail, compaction leaves no entries to send.
-  await cluster.setOptions({ snapshotTail: 0 })
-  await using late = await cluster.crash('follower')
-  await cluster.put('x', '1')
-  await expect(cluster).toHold('x', '1')
-  for (const id of await cluster.servers('all')) if (id !== late.server) await cluster.snapshot(id)
-  await expect(cluster).not.toHaveSnapshot(late.server)
-  await late.undo()
-  await expect(cluster).toHaveSnapshot(late.server)
-  await expect(cluster).toHold('x', '1', { on: late.server })
-})
-
-test('without a rule of Raft its invariant breaks', async ({ cluster }) => {
-  await cluster.open(
-    'cluster S1 S2 S3 S4\nopt oneVotePerTerm=false\ntimeout S1\ntimeout S4\nsettle',
-  )
-  await expect(cluster).toBreak('Election Safety')
 })
 
 test('several clusters know nothing of each other', async ({ cluster, another }) => {

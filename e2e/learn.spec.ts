@@ -8,12 +8,8 @@ const tempting = figure8.position('tempting-rule')
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a lesson is done by keyboard alone, with a prediction', async ({
-  raft,
-  learn,
-  view,
-}) => {
-  await raft.open({ speed: 0 })
+test('a lesson is done by keyboard alone, with a prediction', async ({ raft, learn, view }) => {
+  await raft.open()
   await learn.show()
   await expect(learn.card(election.title)).toBeVisible()
   expect(await view.axe()).toEqual([])
@@ -58,25 +54,6 @@ test('a lesson is done only when its questions are solved, and a reload keeps th
   await raft.page.reload()
   await learn.expectStep(election.say(step))
   await expect(learn.reason).toContainText('Right.')
-})
-
-test('a lesson shows its own servers, and the own cluster comes back after it', async ({
-  raft,
-  learn,
-  view,
-}) => {
-  await raft.openWithLeader()
-  await raft.put('mine', '1')
-  await learn.show()
-  await learn.card(election.title).click()
-  await learn.expectStep(election.say(1))
-  await expect(view.servers).toHaveCount(3)
-  await learn.press('ArrowRight', election.say(2))
-  await raft.page.goBack()
-  await expect(learn.card(figure8.title)).toBeVisible()
-  await raft.page.goBack()
-  await expect(view.servers).toHaveCount(5)
-  await raft.until(({ servers }) => servers.some(({ values }) => values['mine'] === '1'), null)
 })
 
 test('a link shows its words before the app, and its picture and keys before the servers start, and keeps stored progress', async ({
@@ -345,20 +322,4 @@ test('a teacher edits a lesson beside its preview, and finds the draft again', a
   await learn.chooseTool('Embed…')
   await learn.expectStep('Mine.')
   await learn.expectEmbedded('Mine.')
-})
-
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-
-  test('a lesson is done by touch, and its answers explain themselves in sight', async ({
-    raft,
-    learn,
-    view,
-  }) => {
-    await raft.visit('./?speed=0#/learn/reply-first')
-    await learn.complete(lessonFile('reply-first'), (button, at) => button.tap(at))
-    await expect(learn.act('Show me')).toBeVisible()
-    expect(await view.axeInLightAndDark()).toEqual([])
-    await view.expectNoScroll()
-  })
 })

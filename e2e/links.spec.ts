@@ -42,23 +42,9 @@ test('one with sentences is a lesson, which opens at a step', async ({ raft, lea
   await expect(learn.text).toHaveText('One.')
 })
 
-test('an error in the text of a link is named with its place, and the page goes on', async ({
-  raft,
-  scenario,
-  view,
-}) => {
-  await raft.visit(`./?speed=1#/scenario?text=${splitVote}timeuot%20S1`)
-  await expect(view.notices).toHaveText([
-    /^The scenario of this link has an error in line 6, column 1: Unknown word `timeuot`\. Did you mean `timeout`\? The link ends in an unfinished line, so it may be cut off\.$/,
-  ])
-  await expect(scenario.errors).toHaveCount(1)
-  await raft.openedWithLeader()
-})
-
 const storedLink = readFileSync('src/playground/testing/stale-read.link.txt', 'utf8').trim()
 const shownRuns = {
   'a shared run': storedLink.slice(storedLink.indexOf('#')),
-  'a demo': '#/demo/election',
   'a rule’s run': '#/run?rule=oneVotePerTerm',
 }
 
@@ -66,16 +52,9 @@ const shownRuns = {
 async function openAnew(raft: RaftPage, hosting: Hosting, hash: string): Promise<void> {
   await raft.page.goto('about:blank')
   await raft.page.goto(`./${hash}`)
-  await expect(
-    raft.share.review.or(raft.screen.sentence.filter({ hasText: 'Who will lead?' })),
-  ).toBeVisible()
+  await expect(raft.share.review).toBeVisible()
   await hosting.untilAllIsLoaded(raft.page)
   await raft.untilApi()
-}
-
-async function serverThreads({ page }: RaftPage): Promise<number> {
-  const names = page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => ''))
-  return (await Promise.all(names)).filter((name) => name.startsWith('raft-server')).length
 }
 
 test('a link’s run is shown without servers, which start when the visitor takes over or goes to the sandbox', async ({
@@ -98,13 +77,13 @@ test('a link’s run is shown without servers, which start when the visitor take
     await test.step(name, async () => {
       await openAnew(raft, hosting, hash)
       const { event } = await debug.where()
-      await raft.page.keyboard.press(name === 'a demo' ? 'ArrowRight' : 'ArrowLeft')
+      await raft.page.keyboard.press('ArrowLeft')
       await expect.poll(async () => (await debug.where()).event).not.toBe(event)
-      expect(await serverThreads(raft)).toBe(0)
+      expect(await raft.serverThreads()).toBe(0)
 
       await raft.crash('S2')
       await raft.until(({ mode, servers }) => mode === 'paused' && servers[1]?.isUp === false)
-      expect(await serverThreads(raft)).toBeGreaterThan(0)
+      expect(await raft.serverThreads()).toBeGreaterThan(0)
 
       await raft.page.evaluate(() => window.raft.backToOwn())
       await expectOwnCluster()

@@ -1,7 +1,7 @@
 import { expect, test } from './pages/test'
 
 test('a last record that is one byte short is dropped with a notice', async ({ raft, page }) => {
-  await raft.open()
+  await raft.open({ speed: 1 })
   await page.evaluate(() => window.raft.newCluster(1))
   await raft.untilLeader()
   for (const value of ['1', '2', '3', '4']) await raft.put('x', value)

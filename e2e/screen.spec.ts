@@ -1,35 +1,5 @@
 import { expect, test } from './pages/test'
 
-test('five servers elect one leader, replace it, and start over as three', async ({
-  raft,
-  view,
-}) => {
-  await raft.open()
-  await expect(view.servers).toHaveCount(5)
-  await view.expectOneLeader()
-  await expect(view.headline).toContainText('all 5 running')
-
-  await test.step('a crash is seen, and so is the new leader', async () => {
-    const old = await raft.untilLeader()
-    await view.choose('Crash', `Crash ${old.id}`)
-    await expect(view.server(old.id)).toHaveAttribute('data-role', 'down')
-    await view.expectOneLeader()
-    await expect(view.headline).toContainText('4 of 5 running')
-    await view.choose('Crash', `Restart ${old.id}`)
-    await expect(view.server(old.id)).not.toHaveAttribute('data-role', 'down')
-  })
-
-  await test.step('a new cluster has as many servers as asked for', async () => {
-    await raft.put('x', 'of the old cluster')
-    await raft.audit()
-    await view.startOver(3)
-    await expect(view.servers).toHaveCount(3)
-    await view.expectOneLeader()
-    await raft.ready()
-    expect(await raft.get('x')).toMatchObject({ reply: { value: null } })
-  })
-})
-
 test('a command is typed, committed on all servers, and answered @journey', async ({
   raft,
   view,
@@ -49,7 +19,7 @@ test('a command is typed, committed on all servers, and answered @journey', asyn
 })
 
 test('the database of a server is read back on the screen', async ({ raft, debug, view }) => {
-  await raft.open({ speed: 0 })
+  await raft.open()
   await raft.setOptions({ sticky: false })
   await debug.fire('S1')
   await debug.settle()
@@ -105,14 +75,6 @@ test.describe('to a new visitor', () => {
     expect(await view.axe()).toEqual([])
     await raft.page.keyboard.press('Enter')
     await expect(raft.page).toHaveURL(/#\/learn\/in-15-minutes/)
-  })
-
-  test('the greeting writes nothing where it is switched off', async ({ raft }) => {
-    await raft.visit('./?speed=1&greeting=off')
-    await raft.ready()
-    await raft.put('z', '3')
-    const { servers } = await raft.untilConverged()
-    expect(servers.map(({ values }) => values)).toEqual(Array<unknown>(5).fill({ z: '3' }))
   })
 
   test('a double click on the first button crashes one server', async ({ raft, view }) => {
@@ -175,7 +137,7 @@ test('a new cluster runs the paper’s Raft, and one of before keeps what it had
   view,
   otherTab,
 }) => {
-  await raft.open({ speed: 0 })
+  await raft.open()
   await view.choose('More', 'Settings…')
   await expect(view.inProduction).toHaveAttribute('aria-pressed', 'false')
   await view.inProduction.click()

@@ -13,7 +13,6 @@ const speed = 0.3
 test.use({ serviceWorkers: 'allow' })
 
 for (const [name, fragment, servers, x, sign] of [
-  ['a demo', '#/demo/write', 5, '1', (view: Screen) => view.button('What if…')],
   ['a shared run', link.slice(link.indexOf('#')), 5, '1', (view: Screen) => view.playback],
   [
     'a lesson',

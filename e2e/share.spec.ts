@@ -148,7 +148,7 @@ test('the picture of a lesson’s step opens that step elsewhere', async ({
   await raft.screen.button('Share, save and open…').click()
   const picture = await share.download('Download as SVG')
   expect(picture.text).toContain('>S5</text>')
-  await elsewhere.open({ speed: 0 })
+  await elsewhere.open()
   await elsewhere.share.drop(picture)
   await expect(elsewhere.screen.text('Let us try that rule').first()).toBeVisible()
 })

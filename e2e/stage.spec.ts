@@ -5,7 +5,7 @@ test('a server stays where it is dragged, until all are arranged as a ring, and 
   view,
   stage,
 }) => {
-  await raft.openWithLeader()
+  await raft.open()
   await expect(view.button('Arrange as a ring')).toHaveCount(0)
   const inRing = await stage.placeOf('S2')
   const place = { x: inRing.x - 60, y: inRing.y + 40 }
@@ -50,7 +50,7 @@ test('a line across the ring is a partition, and one beside it is nothing', asyn
   view,
   stage,
 }) => {
-  await raft.open({ speed: 0 })
+  await raft.open()
   const hint = view.text('Draw a line across the ring')
   await expect(hint).toBeVisible()
   const { x, y } = await stage.placeOf('S5')
@@ -73,7 +73,7 @@ test.describe('on a phone', () => {
     view,
     stage,
   }) => {
-    await raft.open({ speed: 0 })
+    await raft.open()
     await expect(view.text('Draw a line across the ring')).toBeVisible()
     const { x, y } = await stage.between('S3', 'S4')
     await raft.page.touchscreen.tap(x, y)
@@ -93,7 +93,7 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   view,
 }) => {
   await raft.page.setViewportSize({ width: 1280, height: 720 })
-  await raft.open({ speed: 0 })
+  await raft.open()
   const commands = Array.from({ length: 8 }, (_, i) => `x=${i}`)
   const lines = [
     'cluster S1 S2 S3 S4 S5',
@@ -121,19 +121,12 @@ test('beside Why, a log scrolls steadily, keeps its commands’ texts, and passe
   expect(await view.axe()).toEqual([])
 })
 
-test('the lowest servers are wholly on the stage', async ({ raft, view }) => {
-  await raft.page.setViewportSize({ width: 1280, height: 720 })
-  await raft.visit('./?greeting=off')
-  await view.expectOneLeader()
-  await expect(view.server('S3')).toBeInViewport({ ratio: 0.99 })
-})
-
 test('under the pointer, one click drops a message, cuts a link, and crashes or restarts a server', async ({
   raft,
   view,
   stage,
 }) => {
-  await raft.open({ speed: 0 })
+  await raft.open()
   await raft.page.evaluate(
     (text) => window.raft.scenario(text),
     'cluster S1 S2 S3\nready\ntimeout S1',

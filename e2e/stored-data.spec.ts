@@ -73,7 +73,7 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
 }) => {
   const [scenarioA, scenarioB] = [new Scenario(a.page), new Scenario(b.page)]
   const [traceA, traceB] = [new TracePage(a.page), new TracePage(b.page)]
-  await a.open({ speed: 0 })
+  await a.open()
   await b.share.openAt('./?speed=0&cluster=second')
 
   await test.step('settings and folds', async () => {

@@ -39,7 +39,7 @@ test('one tab at a time runs the cluster', async ({ raft, otherTab, view }) => {
 })
 
 test('a second tab opens lessons and links', async ({ raft, otherTab }) => {
-  await raft.open({ speed: 0 })
+  await raft.open()
 
   await test.step('a tab that was refused the cluster has the site’s navigation', async () => {
     const { page, screen } = otherTab

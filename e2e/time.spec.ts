@@ -1,7 +1,7 @@
 import { expect, test } from './pages/test'
 
 test('while time is paused nothing happens, and then it goes on', async ({ raft, view }) => {
-  await raft.open()
+  await raft.open({ speed: 1 })
   const leader = await raft.pauseWithLeader()
   await expect(view.playback).toHaveText('Paused')
   // At this speed there is no other election before the comparison, however busy the machine is.

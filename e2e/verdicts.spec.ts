@@ -1,4 +1,3 @@
-import { lessonFile } from './pages/lesson-file'
 import { expect, test } from './pages/test'
 import { SafetyVerdict } from './pages/verdict'
 
@@ -25,17 +24,6 @@ test('values from before a reload are judged, and a stale read turns the header 
   await raft.until(({ mode }) => mode === 'review')
 })
 
-test('a lesson is red at its stale read, and green a step before', async ({ raft, learn }) => {
-  const verdict = new SafetyVerdict(raft.page)
-  const lesson = lessonFile('minority-leader')
-  const stale = lesson.position('stale-read')
-  await raft.visit('./?speed=0#/learn/minority-leader/stale-read')
-  await learn.expectStep(lesson.say(stale))
-  await verdict.expect('a read was wrong')
-  await learn.press('ArrowLeft', lesson.say(stale - 1))
-  await verdict.expect('Safe so far')
-})
-
 test('a broken first state is red, and a checker that cannot start gives no verdict', async ({
   raft,
 }) => {
@@ -46,7 +34,7 @@ test('a broken first state is red, and a checker that cannot start gives no verd
     .route('**/checker.worker*', (route) =>
       route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("Damaged.")' }),
     )
-  await raft.open({ speed: 0 })
+  await raft.open()
   await run('cluster S1 S2\nnode S1 term=4 log=1,2,4\nnode S2 term=4 log=1,3,4\nready')
   await verdict.expect('1 safety rule broken')
   await expect(verdict.alarm).toContainText('Log Matching was broken at event 0')

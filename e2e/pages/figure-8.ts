@@ -19,7 +19,7 @@ export class Figure8 {
 
   /** Opens a cluster that follows the paper alone, with paused time. */
   async begin(): Promise<void> {
-    await this.raft.open({ speed: 0 })
+    await this.raft.open()
     await this.raft.setOptions({
       noop: false,
       preVote: false,

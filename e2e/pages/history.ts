@@ -4,9 +4,6 @@ import type { Locator, Page } from '@playwright/test'
 export class HistoryView {
   readonly verdict: Locator
   readonly operations: Locator
-  readonly contradiction: Locator
-  readonly filter: Locator
-  readonly jump: Locator
   readonly problem: Locator
   readonly firstValue: Locator
   readonly toSandbox: Locator
@@ -14,9 +11,6 @@ export class HistoryView {
   constructor(page: Page) {
     this.verdict = page.getByTestId('history-verdict')
     this.operations = page.locator('[data-operation] > title')
-    this.contradiction = page.locator('[data-contradicting=true] > title')
-    this.filter = page.getByLabel('Filter by key')
-    this.jump = page.getByRole('button', { name: 'Go there' })
     this.problem = page.getByRole('main').getByRole('alert')
     this.firstValue = page.getByLabel('First value of every key')
     this.toSandbox = page.getByRole('link', { name: 'Sandbox' })

@@ -1,7 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-import type { LessonWords } from '../../src/course/testing/lesson-words'
-
 /** The lessons: their cards, and the one that is open. */
 export class Learn {
   private readonly page: Page
@@ -99,28 +97,6 @@ export class Learn {
   async expectStep(text: string): Promise<void> {
     await expect(this.text).toContainText(text)
     await expect(this.text).toHaveAttribute('aria-busy', 'false')
-  }
-
-  /** Goes through the open lesson with the right answers, and on from its closing slide. */
-  async complete(
-    lesson: LessonWords,
-    activate: (button: Locator, at?: { position: { x: number; y: number } }) => Promise<void>,
-  ): Promise<void> {
-    for (let step = 1; step <= lesson.steps; step++) {
-      await this.expectStep(lesson.say(step))
-      if (lesson.questions.includes(step)) {
-        for (const button of lesson.solution(step)) await activate(this.answer(button))
-        await expect(this.reason).toContainText('Right.')
-        await expect(this.reason).toBeInViewport({ ratio: 0.99 })
-      }
-      await this.expectFewControls()
-      await expect(this.next).toBeInViewport({ ratio: 0.99 })
-      await activate(this.next)
-    }
-    await this.expectStep('The end.')
-    await this.expectFewControls()
-    // A second tap on the spot of Finish would count as a double tap, which doesn't leave the closing slide.
-    await activate(this.next, { position: { x: 10, y: 10 } })
   }
 
   /** The page that the link of a lesson or a demo shows before the app has arrived. */

@@ -10,7 +10,6 @@ import { Debug } from './debug'
 import { Disks } from './disks'
 import { planOf, startLoad, type Load } from '../../kit/playwright/load'
 import { connectToPage } from '../../kit/playwright/page-connection'
-import { Members } from './members'
 import { Screen } from './screen'
 import { Share } from './share'
 import { Storm } from './storm'
@@ -35,7 +34,6 @@ export class RaftPage {
   readonly share: Share
   readonly disks: Disks
   readonly storm: Storm
-  readonly members: Members
   readonly screen: Screen
   private readonly errors: string[] = []
 
@@ -43,19 +41,18 @@ export class RaftPage {
     this.page = page
     this.debug = new Debug(page)
     this.share = new Share(page)
-    this.byHand = new ByHand(this)
+    this.byHand = new ByHand(page)
     this.disks = new Disks(page)
     this.storm = new Storm(page)
-    this.members = new Members(this)
     this.screen = new Screen(page)
     page.on('pageerror', (error) => this.errors.push(error.message))
   }
 
   /**
-   * Opens the page and waits until all servers run. Speed 1 is real time, and 0 is paused time, in which no timer
-   * fires. If time runs, the servers have the options of production.
+   * Opens the page and waits until all servers run. Time is paused, so no timer fires, unless a speed is given: 1
+   * is real time. If time runs, the servers have the options of production.
    */
-  async open({ speed = 1 }: { readonly speed?: number } = {}): Promise<void> {
+  async open({ speed = 0 }: { readonly speed?: number } = {}): Promise<void> {
     await this.page.goto(`./?speed=${speed}`)
     await this.ready()
     if (speed > 0) await this.setOptions(productionOptions)
@@ -112,7 +109,7 @@ export class RaftPage {
   }
 
   async openWithLeader(): Promise<ServerState> {
-    await this.open()
+    await this.open({ speed: 1 })
     return this.untilLeader()
   }
 
@@ -141,6 +138,14 @@ export class RaftPage {
       if (leader !== undefined) return leader
       await this.play()
     }
+  }
+
+  /** Counts them by their names, because a thread may start from a copy of its script, which has another address. */
+  async serverThreads(): Promise<number> {
+    const names = this.page
+      .workers()
+      .map((worker) => worker.evaluate(() => self.name).catch(() => ''))
+    return (await Promise.all(names)).filter((name) => name.startsWith('raft-server')).length
   }
 
   async state(): Promise<RaftState> {

@@ -14,9 +14,6 @@ export class Scenario {
   /** The run's progress, or the first error in the text. */
   readonly state: Locator
   readonly errors: Locator
-  readonly failures: Locator
-  /** The result of each line, newest first. */
-  readonly transcript: Locator
   private readonly page: Page
 
   constructor(page: Page) {
@@ -27,8 +24,6 @@ export class Scenario {
     this.choices = page.getByRole('listbox', { name: 'Completions' }).getByRole('option')
     this.state = page.locator('#scenario-state')
     this.errors = page.getByRole('region', { name: 'Errors in the text' }).getByRole('listitem')
-    this.failures = page.getByRole('region', { name: 'Failed expectations' }).getByRole('listitem')
-    this.transcript = page.getByRole('region', { name: 'Results' }).getByRole('listitem')
   }
 
   async show(): Promise<void> {
@@ -54,12 +49,6 @@ export class Scenario {
     await this.page.getByRole('combobox', { name: 'Open an example' }).selectOption(file)
   }
 
-  /** Opens a scenario file from the user's disk. */
-  async openFile(name: string, text: string): Promise<void> {
-    const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) }
-    await this.page.getByLabel('Open a scenario file').setInputFiles(file)
-  }
-
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true })
   }
@@ -68,27 +57,11 @@ export class Scenario {
     await this.button('Run').click()
   }
 
-  async step(): Promise<void> {
-    await this.page.getByRole('tabpanel').getByRole('button', { name: 'Step', exact: true }).click()
-  }
-
   /** Presses "Copy link" and returns the clipboard's text. */
   async copyLink(): Promise<string> {
     await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await this.button('Copy link').click()
     await this.button('Link copied').waitFor()
     return this.page.evaluate(() => navigator.clipboard.readText())
-  }
-
-  /** Presses Save and returns the downloaded file. */
-  async save(): Promise<{ readonly name: string; readonly text: string }> {
-    const [download] = await Promise.all([
-      this.page.waitForEvent('download'),
-      this.button('Save').click(),
-    ])
-    const stream = await download.createReadStream()
-    const parts: Buffer[] = []
-    for await (const part of stream) parts.push(Buffer.from(part))
-    return { name: download.suggestedFilename(), text: Buffer.concat(parts).toString('utf8') }
   }
 }

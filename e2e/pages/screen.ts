@@ -29,7 +29,6 @@ export class Screen {
   readonly infos: Locator
   readonly halves: Locator
   readonly logs: Locator
-  readonly handOver: Locator
   /** The switch between the paper's Raft and that of etcd. */
   readonly inProduction: Locator
   private readonly page: Page
@@ -57,7 +56,6 @@ export class Screen {
     this.caption = page.getByRole('region', { name: 'What happens' })
     this.halves = page.getByRole('list', { name: 'Joint consensus' }).getByRole('listitem')
     this.logs = page.getByRole('region', { name: 'Logs' })
-    this.handOver = page.getByRole('button', { name: /^Make S\d leader: / })
     this.inProduction = page.getByRole('button', { name: 'Production', exact: true })
     this.infos = page.locator('[data-kind="info"]').getByRole('paragraph')
     this.notices = page.locator('[data-kind="problem"]').getByRole('paragraph')
@@ -65,11 +63,6 @@ export class Screen {
 
   server(id: string): Locator {
     return this.page.locator(`button[data-server="${id}"]`)
-  }
-
-  /** The checkbox of a server in the dialog that changes the voters. */
-  voter(id: string): Locator {
-    return this.page.getByRole('checkbox', { name: new RegExp(`^${id} `) })
   }
 
   get crashedServers(): Locator {
@@ -364,15 +357,6 @@ export class Screen {
     await this.button('Menu').click()
     await this.page.getByRole('group', { name: 'Theme' }).getByText('dark').click()
     await this.press('Escape')
-  }
-
-  /** Creates a new cluster from the menu. */
-  async startOver(servers: number): Promise<void> {
-    await this.button('Menu').click()
-    const menu = this.page.getByRole('group', { name: 'Menu' })
-    await menu.getByRole('button', { name: 'New cluster…' }).click()
-    await this.page.getByRole('spinbutton', { name: 'Servers, 1 to 9' }).fill(String(servers))
-    await this.button('Delete and start over').click()
   }
 
   async openOwnCluster(): Promise<void> {

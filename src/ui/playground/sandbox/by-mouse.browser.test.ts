@@ -157,6 +157,12 @@ it('in Present: partition, a write on each side, heal, the replaced entry, and b
   expect(steps).toBeLessThanOrEqual(10)
 })
 
+it('all servers are wholly on the stage of a small laptop', async () => {
+  await openWithLeader()
+  for (const id of ['S1', 'S2', 'S3', 'S4', 'S5'])
+    await expect.element(server(id)).toBeInViewport({ ratio: 0.99 })
+})
+
 it('the votes of an election in detail open in view on a small laptop', async () => {
   await openSite('#/demo/election?panel=story')
   await button('Stop presenting').click()

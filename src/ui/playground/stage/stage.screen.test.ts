@@ -248,6 +248,15 @@ describe('the stage', () => {
     await one('[aria-label="Freeze: S2"]')
   })
 
+  it('leaves what a crashed server can’t do out of its menu', async () => {
+    await openStage({ world: sampleWorld() })
+    click(/^S4, /u)
+    await one('[aria-label="Restart: S4"]')
+    click('More: S4')
+    await one('[aria-label="Remove: S4"]')
+    expect(controls('Make leader: S4')).toEqual([])
+  })
+
   it('has a server’s menu behind it in the order of Tab, and closes it on a move in time', async () => {
     const { user, cluster } = await openApp('#/sandbox', { scenario: threeInStep, only: stage })
     const disc = await one('button[data-server=S2]')
