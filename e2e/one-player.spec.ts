@@ -1,5 +1,3 @@
-import type { Page } from '@playwright/test'
-
 import type { Learn } from './pages/learn'
 import type { Screen } from './pages/screen'
 import { expect, test } from './pages/test'
@@ -8,8 +6,10 @@ interface Prepared {
   readonly kind: string
   /** The address of a step that has a step before it, and one after it that asks nothing. */
   readonly address: string
-  /** Acts on the servers of the slide. Null if it can't be taken over. */
+  /** Acts on the servers of the first slide. Null if it can't be taken over. */
   readonly takeOver: ((view: Screen, learn: Learn) => Promise<void>) | null
+  /** The page has no run of its own, so the sandbox starts behind it. */
+  readonly isOverSandbox?: true
 }
 
 const whatIf = (view: Screen) => view.whatIfCrashes('S2')
@@ -20,23 +20,25 @@ const prepared: readonly Prepared[] = [
   {
     kind: 'a puzzle',
     address: './#/learn/elect-s2/2',
-    async takeOver(view, learn) {
-      await view.press('Home')
-      await learn.move('Time out', 'S2')
-    },
+    // The solution begins with S2, and a move that its recording has needs no servers.
+    takeOver: (_, learn) => learn.move('Time out', 'S3'),
   },
-  { kind: 'Figure 2', address: './#/learn/figure-2/voted-for/run/2', takeOver: null },
+  {
+    kind: 'Figure 2',
+    address: './#/learn/figure-2/voted-for/run/2',
+    takeOver: null,
+    isOverSandbox: true,
+  },
   { kind: 'a frame', address: './?embed#/learn/in-15-minutes/why-copies', takeOver: null },
 ]
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const serverThreads = (page: Page) =>
-  page.workers().filter((worker) => worker.url().includes('raft-server')).length
-
-for (const { kind, address, takeOver } of prepared) {
-  test(`${kind} has the same keys, and keeps its step through a reload and the browser’s Back`, async ({
+for (const { kind, address, takeOver, isOverSandbox } of prepared)
+  test(`${kind} has the same keys, keeps its step through Back and a reload, and starts no servers of its own before an act`, async ({
     page,
+    raft,
+    view,
     learn,
   }) => {
     await page.goto(address)
@@ -50,32 +52,27 @@ for (const { kind, address, takeOver } of prepared) {
     await expect(page).not.toHaveURL(firstAddress)
     expect(await page.evaluate(() => history.length)).toBe(entries)
 
-    await page.reload()
-    await expect(learn.restingSentence).toHaveText(next, { useInnerText: true })
     await page.goto('./#/demos')
     await expect(learn.card('A write')).toBeVisible()
     await page.goBack()
+    await expect(learn.restingSentence).toHaveText(next, { useInnerText: true })
+
+    // The reload also ends the sandbox's threads, which the list of demos may have started.
+    await page.reload()
     await expect(learn.restingSentence).toHaveText(next, { useInnerText: true })
 
     await expect(learn.earlyText).toHaveCount(0)
     expect(await learn.turn('PageUp')).toBe(first)
     expect([first, next]).not.toContain(await learn.turn('End'))
     expect([first, next]).not.toContain(await learn.turn('Home'))
-    expect(serverThreads(page)).toBe(0)
-  })
+    if (isOverSandbox) return
+    expect(await raft.serverThreads()).toBe(0)
+    if (takeOver === null) return
 
-  if (takeOver !== null)
-    test(`${kind} starts its servers at the first act, and scripts read it before`, async ({
-      raft,
-      view,
-      learn,
-    }) => {
-      await raft.visit(address)
-      await expect(learn.restingSentence).toBeVisible()
-      const { servers } = await raft.state()
-      expect(servers.length).toBeGreaterThanOrEqual(3)
-      expect(serverThreads(raft.page)).toBe(0)
-      await takeOver(view, learn)
-      await expect.poll(() => serverThreads(raft.page)).toBeGreaterThanOrEqual(servers.length - 2)
-    })
-}
+    await raft.untilApi()
+    const { servers } = await raft.state()
+    expect(servers.length).toBeGreaterThanOrEqual(3)
+    expect(await raft.serverThreads()).toBe(0)
+    await takeOver(view, learn)
+    await expect.poll(() => raft.serverThreads()).toBeGreaterThanOrEqual(servers.length - 2)
+  })
