@@ -38,29 +38,23 @@ it.each(stages)(
   },
 )
 
+const wrongLineOf = ({ code, solution }: Exercise): number =>
+  code.split('\n').findIndex((line, at) => line !== solution.split('\n')[at]) + 1
+
 it.each(exercises)(
-  'exercise $name fails in a short run, which passes when repaired',
-  ({ code, solution, stage, seed }) => {
+  'exercise $name fails in a short run near its wrong line, and passes when repaired',
+  (exercise) => {
+    const { code, solution, stage, seed } = exercise
     const outcome = runCode(code, stage, 0, { seeds: { from: seed, to: seed } })
     const found = verdictOf(outcome)
     if (outcome.type !== 'failed' || found.result !== 'failed') throw new Error(found.title)
     expect(found.moves).toBeLessThanOrEqual(30)
+    const distances = found.codeLines.map((line) => Math.abs(line - wrongLineOf(exercise)))
+    expect(Math.min(...distances)).toBeLessThanOrEqual(2)
     expect(judgeTrace(outcome.trace).finding?.rule).toBe(found.rule)
     expect(runCode(solution, stage, 0, { replay: outcome.schedule }).type).toBe('passed')
   },
 )
-
-const wrongLineOf = ({ code, solution }: Exercise): number =>
-  code.split('\n').findIndex((line, at) => line !== solution.split('\n')[at]) + 1
-
-it.each(exercises)('exercise $name marks its wrong line, or one close to it', (exercise) => {
-  const { code, stage, seed } = exercise
-  const found = verdictOf(runCode(code, stage, 0, { seeds: { from: seed, to: seed } }))
-  const marked = found.result === 'failed' ? found.codeLines : []
-  expect(
-    Math.min(...marked.map((line) => Math.abs(line - wrongLineOf(exercise)))),
-  ).toBeLessThanOrEqual(2)
-})
 
 it.each(exercises)('exercise $name refuses the tempting wrong answers', (exercise) => {
   const { name, code, solution, stage } = exercise
