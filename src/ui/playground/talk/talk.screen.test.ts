@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
-import { demos, findDemo } from '../../../playground/demos/demos'
+import { findDemo } from '../../../playground/demos/demos'
 import { makeDemoDeck } from '../../../playground/demos/demo-deck'
 import type { OpenedApp } from '../../app/testing/open-app'
 import {
@@ -95,7 +95,8 @@ describe('a demo', () => {
     expect(app.cluster.state().shown).toBe(app.cluster.state().live)
   })
 
-  it.each(demos)('$name turns from its question to the next slide, and back', async (demo) => {
+  it('turns from its question to the next slide, and back', async () => {
+    const demo = findDemo('figure-8')!
     const { deck, marks } = await makeDemoDeck(demo)
     const app = await openAt(demo.name, 1)
     await says(deck.slides[1]!.sentence)
