@@ -91,7 +91,8 @@ async function untilDrawn(page: Page, act: () => Promise<void>): Promise<number>
 
 async function shareLink(page: Page, commands: number): Promise<Waits> {
   await page.evaluate(async (count) => {
-    const atOnce = 50
+    // Fewer at once would make more events than a link holds.
+    const atOnce = 200
     for (let done = 0; done < count; done += atOnce)
       await Promise.all(
         Array.from({ length: atOnce }, (_, i) => window.raft.put(`k${i}`, `${done + i}`)),
@@ -102,6 +103,10 @@ async function shareLink(page: Page, commands: number): Promise<Waits> {
   await page.waitForTimeout(5000)
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   const clicked = performance.now()
-  await page.waitForFunction(() => document.querySelector('dialog[open] input[readonly]') !== null)
+  await page.waitForFunction(
+    () => document.querySelector('dialog[open] input[readonly]') !== null,
+    null,
+    { timeout: 60_000 },
+  )
   return { 'the link': performance.now() - clicked }
 }
