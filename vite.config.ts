@@ -22,7 +22,6 @@ export default defineConfig({
   worker: { format: 'es', plugins: () => [licenses.collect()] },
   build: {
     target: 'es2022',
-    sourcemap: true,
     modulePreload: { polyfill: false },
     // `npm run size` checks the size.
     reportCompressedSize: false,
