@@ -10,6 +10,7 @@ import {
   untilTakenOver,
   writeVersion,
 } from './pages/deploys'
+import { untilKept } from './pages/platform'
 import type { Screen } from './pages/screen'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
@@ -21,8 +22,9 @@ test.beforeEach(({ context }) =>
   context.addInitScript(() => performance.setResourceTimingBufferSize(2000)),
 )
 
-test('a tab left open loads every part after several deploys, and its copy is deleted once it is closed', async ({
+test('a tab left open keeps its parts through several deploys, and its copy is deleted once it is closed', async ({
   page,
+  view,
   context,
 }, { outputDir }) => {
   const first = writeVersion('first', outputDir)
@@ -30,6 +32,8 @@ test('a tab left open loads every part after several deploys, and its copy is de
   await page.goto(`${host.address}?speed=0`)
   await untilActive(page, first)
   await untilRegistered(page)
+  await view.pageLink('Lab').click()
+  await untilKept(page, 'lab')
 
   const otherTab = await context.newPage()
   async function deploy(name: string): Promise<void> {
@@ -41,6 +45,8 @@ test('a tab left open loads every part after several deploys, and its copy is de
   for (const name of ['second', 'third', 'fourth']) await deploy(name)
 
   expect(await missingAssets(page, first)).toEqual([])
+  await page.goto(`${host.address}?speed=0#/debug/scenario`)
+  await expect(view.text('This panel could not be loaded.')).toBeVisible()
   await page.goto(`${host.address}?speed=0#/learn/workshop`)
   await expect(new Workshop(page).main).toContainText('Here Raft is your code')
   expect(await shownVersion(page)).toBe('first')

@@ -54,6 +54,15 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', storyMoves, ...link, readLink],
 }
 
+/**
+ * The tools that few visitors open, each with the lazy files that lead into it. What only these need is loaded, and kept
+ * for offline use, once the tool has been opened (`toolOf` in `src/hosting.ts`).
+ */
+export const tools = {
+  lab: /\/src\/lab\//u,
+  editors: /\/(LessonEditor|ScenarioPanel)\.tsx$/u,
+}
+
 /** What the pages without the sandbox import is cut out of its file, so that they don't wait for the rest of it. */
 const other = Object.values(pages)
   .filter((files) => !files.includes(screen))

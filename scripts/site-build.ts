@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads'
 
 import type { CSSOptions, HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
 
-import { moduleId, pages } from './bundles.ts'
+import { moduleId, pages, tools } from './bundles.ts'
 import { previewPicture, previewTags } from './chat-preview.ts'
 import { root, temporaryFolder } from './install.mjs'
 import { buildScript, sideBuild } from './side-build.mjs'
@@ -207,13 +207,14 @@ const headOfSite: Plugin = {
       const script = textOf(bundle[addressOf('first-script.js').slice(2)])
       const inPage = sheets.filter(isNamed)
       const styles = inPage.map(textOf).join('')
-      // Of the page's own script, nothing is left but the import of the app.
-      const lazyScripts = scripts.filter(({ isEntry }) => !isEntry)
       const notInPage = (needed: readonly string[]) =>
         needed.filter((file) => !html.includes(file)).map((file) => `./${file}`)
-      // Few visitors open the workshop. The service worker keeps it for them.
-      const usual = lazyScripts.filter(({ name }) => name !== 'WorkshopPage')
-      const later = notInPage(withImports(usual, scripts))
+      const { usual, ofTools } = splitByTool(scripts)
+      const lists = [
+        { name: 'later', list: usual },
+        ...Object.entries(ofTools).map(([tool, list]) => ({ name: `later-${tool}`, list })),
+      ].map(({ name, list }) => ({ name, list: notInPage(list) }))
+      const later = lists.flatMap(({ list }) => list)
       // These lists hold places in `later`, because the files' names don't compress.
       const pageFiles = Object.keys(pages).map((page) => {
         const needed = notInPage(withImports(scriptsOf(page, scripts), scripts))
@@ -236,7 +237,7 @@ const headOfSite: Plugin = {
           crossorigin: true,
           href: addressOf('rolldown-runtime'),
         }),
-        inHead('meta', { name: 'later', content: later.join(' ') }),
+        ...lists.map(({ name, list }) => inHead('meta', { name, content: list.join(' ') })),
         ...pageFiles,
         inHead('script', { defer: true, src: addressOf('first-script.js') }),
         {
@@ -250,6 +251,35 @@ const headOfSite: Plugin = {
       return { html: html.replaceAll(viteTags, ''), tags }
     },
   },
+}
+
+/** The scripts and styles that can be needed without opening a tool, and those that each tool adds to them. */
+function splitByTool(scripts: readonly Rolldown.OutputChunk[]): {
+  readonly usual: readonly string[]
+  readonly ofTools: Readonly<Record<string, readonly string[]>>
+} {
+  const scriptsWith = (module: RegExp) =>
+    scripts.filter(({ moduleIds }) => moduleIds.some((id) => module.test(id)))
+  const doors = new Set(Object.values(tools).flatMap(scriptsWith))
+  function reachedFrom(first: readonly Rolldown.OutputChunk[]): readonly string[] {
+    const reached = new Set(first)
+    // The loop also visits the items that it adds.
+    for (const { imports, dynamicImports } of reached)
+      for (const script of scripts) {
+        const isLazy = dynamicImports.includes(script.fileName) && !doors.has(script)
+        if (isLazy || imports.includes(script.fileName)) reached.add(script)
+      }
+    return withImports(
+      scripts.filter((script) => reached.has(script)),
+      scripts,
+    )
+  }
+  const usual = reachedFrom(scripts.filter(({ name }) => name === 'start'))
+  const ofTools = Object.entries(tools).map(([tool, module]) => [
+    tool,
+    reachedFrom(scriptsWith(module)).filter((file) => !usual.includes(file)),
+  ])
+  return { usual, ofTools: Object.fromEntries(ofTools) }
 }
 
 /** The scripts that hold the files which `bundles.ts` names for a page. */
@@ -301,13 +331,16 @@ const offline: Plugin = {
     order: 'post',
     handler(_, bundle) {
       const built = Object.keys(bundle).filter((file) => !/^\.|\.map$|^index\.html$/.test(file))
-      const files = ['./', ...built.filter((file) => file.startsWith('assets/'))]
+      const { ofTools } = splitByTool(Object.values(bundle).filter((file) => file.type === 'chunk'))
+      const onDemand = Object.values(ofTools).flat()
+      const usual = built.filter((file) => !onDemand.includes(file))
+      const files = ['./', ...usual.filter((file) => file.startsWith('assets/'))]
       const copied = publicFiles().filter((file) => file !== previewPicture.file)
-      const extras = [...copied, ...built.filter((file) => !files.includes(file))]
+      const extras = [...copied, ...usual.filter((file) => !files.includes(file))]
       const contents = copied.map((file) => readFileSync(join(root, 'public', file), 'utf8'))
-      const all = [...files, ...extras, textOf(bundle['index.html']), ...contents]
+      const all = [...files, ...onDemand, ...extras, textOf(bundle['index.html']), ...contents]
       const version = versionOf(all)
-      const values = Object.entries({ files, extras, version }).map(
+      const values = Object.entries({ files, tools: ofTools, extras, version }).map(
         ([name, value]) => `const ${name} = ${JSON.stringify(value)}\n`,
       )
       const text = readFileSync(join(root, 'workers/service-worker.js'), 'utf8')

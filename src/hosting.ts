@@ -1,25 +1,56 @@
+import { panelOf } from './playground/store/navigate'
 import { newVersionStore } from './playground/store/new-version-store'
 import type { ViewStore } from './playground/store/selection-store'
+import { sectionOf, type Page } from './route'
 import { holdSharedLock } from './runtime/adapters/lock-web'
 import { keepThreadScripts } from './runtime/cluster/live/thread-scripts'
 
 /** Prepares the page for changes of the site that serves it, and for strict pages that embed it. */
 
 /**
- * Makes the browser load all files that the page may need later. So an open page keeps working if a new version
- * replaces the site's files or the network fails. If a file can't be loaded now, the page tries again when it
- * needs it.
+ * Makes the browser load the files that the page may need later, and those of a tool once it is opened. So an open page
+ * keeps working if a new version replaces the site's files or the network fails. If a file can't be loaded now, the page
+ * tries again when it needs it.
  */
-export function loadRest(): void {
-  // The build adds this tag, see `scripts/site-build.ts`.
-  const later = document.querySelector('meta[name=later]')?.getAttribute('content') ?? ''
-  const files = later.split(' ').filter((name) => name !== '')
+export function loadRest(view: ViewStore): void {
+  keepThreadScripts().catch(() => {})
+  loadList('later')
+  onToolOpened(view, (tool) => loadList(`later-${tool}`))
+}
+
+type Tool = 'lab' | 'editors'
+
+/** The tool that a page belongs to. `scripts/bundles.ts` says which files it has. */
+function toolOf(route: Page): Tool | null {
+  if (sectionOf(route) === 'Lab') return 'lab'
+  return route.page === 'edit' || panelOf(route) === 'scenario' ? 'editors' : null
+}
+
+/** Calls the listener whenever the user enters a tool, and at once if one is open. */
+function onToolOpened(view: ViewStore, listener: (tool: Tool) => void): void {
+  let last: Tool | null = null
+  function look(): void {
+    const tool = toolOf(view.getState().route)
+    if (tool !== null && tool !== last) listener(tool)
+    last = tool
+  }
+  view.subscribe(look)
+  look()
+}
+
+/** Loads the files that a tag names, unless that has been done. The build adds these tags, see `scripts/site-build.ts`. */
+function loadList(name: string): void {
+  if (loadedLists.has(name)) return
+  loadedLists.add(name)
+  const list = document.querySelector(`meta[name=${name}]`)?.getAttribute('content') ?? ''
+  const files = list.split(' ').filter((file) => file !== '')
   async function loadInTurn(): Promise<void> {
     for (let file = files.shift(); file !== undefined; file = files.shift()) await loadFile(file)
   }
-  keepThreadScripts().catch(() => {})
   for (let i = 0; i < filesAtOnce; i++) void loadInTurn()
 }
+
+const loadedLists = new Set<string>()
 
 /** More would take all of a browser's six connections, and what the user asks for would wait behind the whole site. */
 const filesAtOnce = 3
@@ -39,6 +70,9 @@ export async function keepOffline(view: ViewStore): Promise<void> {
   if (import.meta.env.DEV || origin === 'null' || !('serviceWorker' in navigator)) return
   // The service worker keeps the files of this version as long as a page holds this lock.
   holdSharedLock(`raft-app/${import.meta.url}`)
+  onToolOpened(view, (keep) => {
+    void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage({ keep }))
+  })
   const registration = await navigator.serviceWorker.register('./service-worker.js')
   // A hard reload bypasses the worker, which also serves `api/v1`.
   if (navigator.serviceWorker.controller === null) registration.active?.postMessage('claim')

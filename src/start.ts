@@ -106,7 +106,8 @@ function preloadPage(route: Page | null): void {
   const page = route?.page === 'link' ? route.kind : (route?.page ?? 'sandbox')
   const frame = page === 'lesson' ? 'framed-lesson' : 'framed-run'
   const name = new URL(location.href).searchParams.has('embed') ? frame : isLanding ? 'intro' : page
-  const later = metaContent('later').split(' ')
+  const lists = document.querySelectorAll<HTMLMetaElement>('meta[name^=later]')
+  const later = Array.from(lists).flatMap(({ content }) => content.split(' '))
   for (const place of metaContent(`files-${name}`).match(/\d+/gu) ?? []) {
     const file = later[Number(place)] ?? ''
     if (file.endsWith('.js')) void addLink('modulepreload', file)

@@ -1,9 +1,9 @@
 /*
  * Keeps a copy of the site, so that it works without a network after the first visit. The build puts the names of the
- * app's `files`, the site's `extras` and its `version` above this text (`scripts/site-build.ts`).
+ * app's `files`, those of its `tools`, the site's `extras` and its `version` above this text (`scripts/site-build.ts`).
  */
 
-/* global files, extras, version */
+/* global files, tools, extras, version */
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self))
 const { clients } = worker
 
@@ -29,9 +29,10 @@ worker.addEventListener('fetch', (event) => {
   else if (method === 'GET') event.respondWith(answer(event.request))
 })
 
-/** Takes over a page that a hard reload has loaded past this worker, or tells a page its id. */
+/** Takes over a page that a hard reload has loaded past this worker, keeps a tool, or tells a page its id. */
 worker.addEventListener('message', (event) => {
   if (event.data === 'claim') event.waitUntil(clients.claim())
+  else if (event.data?.keep in tools) event.waitUntil(keepTool(event.data.keep))
   else if (event.source instanceof Client) event.ports[0]?.postMessage(event.source.id)
 })
 
@@ -91,28 +92,50 @@ const noAnswer = {
 async function install() {
   const required = files.map(keep)
   // A host may leave out the extras, such as the article. All downloads must end first, or one would create the cache again.
-  await Promise.allSettled([...required, ...extras.map(keep)])
+  await Promise.allSettled([...required, ...extras.map(keep), keepOpenedTools()])
   try {
     await Promise.all(required)
   } catch (error) {
     // A complete cache belongs to the active worker, whose script differs but whose version is the same.
-    if (!(await isCacheComplete())) await caches.delete(ours + version)
+    if ((await missingOf(files)).length > 0) await caches.delete(ours + version)
     throw error
   }
 }
 
-async function isCacheComplete() {
+/** A tool that was opened in an earlier version still works offline in this one. */
+async function keepOpenedTools() {
+  for (const tool of Object.keys(tools))
+    if (await caches.match(cacheKey(`opened/${tool}`))) await keepTool(tool)
+}
+
+/**
+ * Notes that a tool was opened, and keeps its files. Those that fail are tried again when it is next opened.
+ *
+ * @param {string} tool
+ */
+async function keepTool(tool) {
+  const cache = await caches.open(ours + version)
+  await cache.put(cacheKey(`opened/${tool}`), new Response())
+  await Promise.allSettled((await missingOf(tools[tool] ?? [])).map(keep))
+}
+
+/** @param {readonly string[]} wanted */
+async function missingOf(wanted) {
   const options = { cacheName: ours + version, ignoreVary: true }
-  const copies = await Promise.all(files.map((file) => caches.match(cacheKey(file), options)))
-  return !copies.includes(undefined)
+  const copies = await Promise.all(wanted.map((file) => caches.match(cacheKey(file), options)))
+  return wanted.filter((_, i) => copies[i] === undefined)
 }
 
 /** @param {string} file */
 async function keep(file) {
   // The page has loaded most assets already, and their names change with their content. Of other files, the browser's
   // own cache may still have an older version.
-  const response = await fetch(file, { cache: file.startsWith('assets/') ? 'default' : 'reload' })
+  const isAsset = file.startsWith('assets/')
+  const response = await fetch(file, { cache: isAsset ? 'default' : 'reload' })
   if (!response.ok) throw new Error(`${file}: status ${response.status}`)
+  // Some hosts answer with the site's page for a file that a new version has removed.
+  if (isAsset && response.headers.get('Content-Type')?.startsWith('text/html'))
+    throw new Error(`${file} is gone.`)
   const cache = await caches.open(ours + version)
   // A copy, because browsers refuse to navigate to a response that was redirected.
   await cache.put(cacheKey(file), new Response(await response.blob(), response))

@@ -92,11 +92,12 @@ async function stopReplacedWorkers(devTools: CDPSession): Promise<void> {
   await devTools.send('ServiceWorker.enable')
 }
 
-/** The files of a version that the page cannot load. */
+/** The files of a version that the page cannot load, apart from those of the editors. */
 export function missingAssets(page: Page, { assets }: Version): Promise<string[]> {
   return page.evaluate(async (paths) => {
+    const editors = document.querySelector('meta[name=later-editors]')?.getAttribute('content')
     const responses = await Promise.all(paths.map((path) => fetch(path)))
-    return paths.filter((_, i) => responses[i]?.ok !== true)
+    return paths.filter((path, i) => responses[i]?.ok !== true && !editors?.includes(path))
   }, assets)
 }
 

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 
-import type { Locator, Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 import { startHost, type Host } from '../../scripts/tour/host.mjs'
 import { test as base } from './test'
@@ -21,6 +21,17 @@ export function serverInFrame(page: Page): Locator {
 
 export function visibleServers(page: Page): Locator {
   return page.locator('[data-stage] [data-server]:visible')
+}
+
+/** Waits until the service worker has all files of a tool that the page has opened. */
+export async function untilKept(page: Page, tool: 'lab' | 'editors'): Promise<void> {
+  const list = await page.locator(`meta[name=later-${tool}]`).getAttribute('content')
+  const isKept = () =>
+    page.evaluate(
+      async (files) => (await Promise.all(files.map((file) => caches.match(file)))).every(Boolean),
+      (list ?? '').split(' '),
+    )
+  await expect.poll(isKept).toBe(true)
 }
 
 /** Reloads as Shift does: past the cache and the service worker. */

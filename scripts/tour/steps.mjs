@@ -118,6 +118,8 @@ export const steps = {
 
   async "finds the failure of a learner's Raft that Node finds, without a network"({ tab, host }) {
     const { code, line, moves } = simulateFaultyRaft()
+    // The step before has opened the lab, which is kept from then on.
+    await until(tab, 'the lab is kept', isLabKept)
     host.isOffline = true
     await openWorkshop(tab, 'offline')
     assert.match(await runInWorkshop(tab, code), new RegExp(`line ${line}\\b`, 'i'))
@@ -189,6 +191,12 @@ export function describePage(tab) {
 async function openWorkshop(tab, cluster) {
   await navigate(tab, `location.assign('?speed=0&cluster=${cluster}#/learn/workshop/what-if')`)
   await until(tab, 'the editor is shown', firstLineOfCode)
+}
+
+/** Runs in the page. */
+async function isLabKept() {
+  const files = document.querySelector('meta[name=later-lab]')?.getAttribute('content') ?? ''
+  return (await Promise.all(files.split(' ').map((file) => caches.match(file)))).every(Boolean)
 }
 
 /** Runs in the page. The editor is in a shadow root. */

@@ -1,5 +1,6 @@
 import { createElement, type ReactNode } from 'react'
 
+import { RequestError } from '../../core/lib/request-error'
 import { isLinked, isTalk, type Page, type PageName, type PageNamed } from '../../route'
 import { earlyText } from '../course/lesson/early-text'
 import { lazy } from '../parts/Region'
@@ -34,10 +35,17 @@ const LinkPage = lazy(async () => (await import('./sharing/LinkPage')).LinkPage)
 // No other file of the site may import the lab. So the two things that other pages need of it are handed over here.
 export const openAnyFile = createFileOpener({
   openCode: async (file, view) =>
-    (await import('../../lab/ui/workshop/tasks')).openCodeFile(file, view),
+    (await import('../../lab/ui/workshop/tasks').catch(refuseFile)).openCodeFile(file, view),
   openInCheck: async (file, view) =>
-    (await import('../../lab/ui/judge/trace-source')).openInCheck(file, view),
+    (await import('../../lab/ui/judge/trace-source').catch(refuseFile)).openInCheck(file, view),
 })
+
+/** The lab is loaded only when it is first needed, and by then its files may be out of reach. */
+function refuseFile(): never {
+  throw new RequestError(
+    'Nothing was opened, because the lab could not be loaded. The network may be down, or the site has a new version. A reload keeps your data.',
+  )
+}
 
 /** The code in the workshop's editor, as the `code` field of a link. Null if the page shows no editor. */
 export async function codeOfPage({ task, draft }: PageNamed<'workshop'>): Promise<string | null> {
