@@ -110,7 +110,7 @@ test.describe('to a new visitor', () => {
     const others = [...beforeReload, ...ofSandbox]
     expect((await serverDatabases()).filter((name) => others.includes(name))).toEqual([])
 
-    const threads = page.workers().filter((worker) => /server|recorder/u.test(worker.url()))
+    const threads = page.workers().filter((worker) => worker.url().includes('cluster.worker'))
     expect(threads).toHaveLength(6)
     await view.pageLink('Open the sandbox').click()
     await raft.ready()

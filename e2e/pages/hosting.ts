@@ -56,7 +56,7 @@ export class Hosting {
         .getEntriesByType('resource')
         .filter((entry) => (entry as PerformanceResourceTiming).responseStatus === 200)
         .map(({ name }) => name)
-      const wanted = [...later.split(' ').map((file) => file.slice(1)), 'raft-server.worker']
+      const wanted = [...later.split(' ').map((file) => file.slice(1)), 'cluster.worker']
       return later !== '' && wanted.every((file) => loaded.some((name) => name.includes(file)))
     })
     // The threads' scripts are copied one after the other, and this one last.

@@ -1,6 +1,7 @@
 import { releaseProxy, wrap, type Remote } from 'comlink'
 
 import type { ServerId } from '../../../core/raft/index'
+import { recorderThread } from './shared-names'
 import { startThread } from './thread-scripts'
 import type { RecorderWorker } from '../recorder/recorder-service'
 import type { ServerWorker } from './server-service'
@@ -89,10 +90,10 @@ export function createThreads(): Threads {
 }
 
 function start(name: ThreadName): ThreadOf<ThreadName> {
-  const worker =
-    name === 'recorder'
-      ? startThread('recorder', 'raft-recorder')
-      : startThread('server', `raft-server-${name}`)
+  const worker = startThread(
+    'cluster',
+    name === 'recorder' ? recorderThread : `raft-server-${name}`,
+  )
   return { worker, remote: wrap<ServerWorker & RecorderWorker>(worker) }
 }
 

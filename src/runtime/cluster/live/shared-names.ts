@@ -20,3 +20,6 @@ export function serversChannel(network: string): string {
 export function clientsChannel(network: string, server: ServerId): string {
   return `raft/${network}/${server}/clients`
 }
+
+/** The name of the recorder's worker, which tells it from those of the servers. */
+export const recorderThread = 'raft-recorder'

@@ -1,9 +1,8 @@
 // oxlint-disable import/default -- Vite answers with the address of the built script.
 import checker from '../../../../workers/checker.worker.ts?worker&url'
-import server from '../../../../workers/raft-server.worker.ts?worker&url'
-import recorder from '../../../../workers/recorder.worker.ts?worker&url'
+import cluster from '../../../../workers/cluster.worker.ts?worker&url'
 
-const addresses = { server, recorder, checker }
+const addresses = { cluster, checker }
 /** The object URLs of the copies. */
 const copies = new Map<string, string>()
 /** The latest worker of each name. */

@@ -61,7 +61,7 @@ function createWindow(onEvent: WindowPorts['onEvent']): ServerWindow {
   return {
     start(name, port, onError) {
       thread?.terminate()
-      thread = startThread('server', name)
+      thread = startThread('cluster', name)
       thread.onerror = ({ message }) => onError(message)
       void wrap<ServerWorker>(thread).serve(transfer(port, [port]))
     },
