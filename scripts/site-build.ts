@@ -176,6 +176,11 @@ async function earlyScript(file: string, format: 'iife' | 'es'): Promise<string>
   return script.code.trim()
 }
 
+/** Loads the first script as a file, but only if the host has forbidden the copy in the page, which removes `data-app`. */
+const secondChance = `if (document.querySelector('script[data-app]'))
+  import(new URL(document.currentScript.dataset.script, location.href).href)
+`
+
 /**
  * Puts the first script and the app's styles into the built page, so that it can be drawn before any other file has
  * arrived. The first script loads the app: if the page named it, the browser would read it before it draws. Also adds
@@ -191,6 +196,7 @@ const headOfSite: Plugin = {
       name: 'first-script.js',
       source: await earlyScript('src/start.ts', 'iife'),
     })
+    this.emitFile({ type: 'asset', name: 'second-chance.js', source: secondChance })
   },
   transformIndexHtml: {
     order: 'post',
@@ -239,7 +245,11 @@ const headOfSite: Plugin = {
         }),
         ...lists.map(({ name, list }) => inHead('meta', { name, content: list.join(' ') })),
         ...pageFiles,
-        inHead('script', { defer: true, src: addressOf('first-script.js') }),
+        inHead('script', {
+          defer: true,
+          src: addressOf('second-chance.js'),
+          'data-script': addressOf('first-script.js'),
+        }),
         {
           tag: 'script',
           attrs: { 'data-app': addressOf('start') },
