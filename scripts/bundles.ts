@@ -11,6 +11,8 @@ const screenParts = [
   'ui/playground/debugger/StopBand.tsx',
 ]
 const sandbox = [...screenParts, 'ui/playground/stage/Flow.tsx']
+/** The code that writes a story. The first page and lessons load it once they work, without the story's words. */
+const teller = 'playground/story/timeline/plot-versions.ts'
 const openBranches = 'playground/debug/branches/open-branches.ts'
 const link = ['ui/app/sharing/LinkPage.tsx', openBranches]
 const readLink = 'playground/sharing/read-run-link.ts'
@@ -84,12 +86,15 @@ export function createChunkNames(): (id: string, graph: ModuleGraph) => string |
   let contents: readonly { name: string; modules: ReadonlySet<string> }[] | undefined
   return (id, graph) => {
     if (courseTexts.test(id)) return 'course-texts'
-    contents ??= Object.entries({ start: ['main.tsx'], ...commonPages, other }).map(
-      ([name, files]) => ({
-        name,
-        modules: withImports(files, graph),
-      }),
-    )
+    contents ??= Object.entries({
+      start: ['main.tsx'],
+      teller: [teller],
+      ...commonPages,
+      other,
+    }).map(([name, files]) => ({
+      name,
+      modules: withImports(files, graph),
+    }))
     const importers = contents.filter(({ modules }) => modules.has(id)).map(({ name }) => name)
     if (importers.includes('start')) return 'start'
     return importers.some((name) => name !== 'other') ? importers.join('-') : null

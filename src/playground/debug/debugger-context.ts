@@ -40,7 +40,7 @@ export interface DebuggerContext {
 export type ReportProgress = (done: number, of: number | null) => void
 
 export function createDebuggerContext(cluster: Cluster): DebuggerContext {
-  const tree = new BranchTree()
+  const tree = new BranchTree(() => change({}))
   const { add: listen, tell: emit } = createSubscribers()
   const watchers = new Set<(state: DebugState) => void>()
   let noticeId = 0

@@ -1,6 +1,7 @@
 import type { Episode, Episodes } from './plot/episodes'
 import { stageOf } from './stages'
-import { lastPlot, plotAt, type PlotVersions } from './timeline/plot-versions'
+import type { PlotVersions } from './timeline/plot-data'
+import { lastPlot, plotAt } from './timeline/plot-versions'
 
 /**
  * The latest episodes, each cut at the first violation or wrong answer that it has grown past. Such a symptom is found

@@ -1,7 +1,6 @@
 import { append, emptyList } from '../../../core/lib/persistent-list'
 import type { Stretch, TimelineMark } from '../../../playground/story/timeline/mark'
-import { noAnswers } from '../../../playground/story/timeline/answers'
-import { noPlot } from '../../../playground/story/timeline/plot-versions'
+import { noAnswers, noPlot } from '../../../playground/story/timeline/teller'
 import type { Timeline } from '../../../playground/story/timeline/timeline-data'
 import { unobserved, type TraceRun } from '../../judge/trace-run/trace-run'
 

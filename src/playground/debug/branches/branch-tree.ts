@@ -13,6 +13,7 @@ import {
   timelineUntil,
   withViolation,
 } from '../../story/timeline/timeline'
+import type { Timeline } from '../../story/timeline/timeline-data'
 import {
   createBranchLog,
   worldAfter,
@@ -20,6 +21,7 @@ import {
   type ReadRecords,
   type Segment,
 } from './branch-log'
+import { createLateStory, type TimelineChange } from './late-story'
 
 /**
  * All branches, each with its own events and those it shares with its parent. It does not run
@@ -32,6 +34,17 @@ export class BranchTree {
   stored: readonly Pick<Branch, 'id' | 'name'>[] = []
   /** Without it, new events don't get into the timelines. */
   tellsStory = true
+  readonly #noteChange: ReturnType<typeof createLateStory>
+
+  /** `onTold` is called if the branches get their stories later than their events. */
+  constructor(onTold = (): void => {}) {
+    this.#noteChange = createLateStory((timelines) => {
+      for (const [id, { plot, answers }] of timelines)
+        if (this.has(id))
+          this.update(id, { timeline: { ...this.branch(id).timeline, plot, answers } })
+      onTold()
+    })
+  }
 
   branches(): readonly Branch[] {
     return [...this.#branches.values()].map(({ branch }) => branch)
@@ -67,10 +80,11 @@ export class BranchTree {
       header: left?.header ?? header,
       base: first.count,
       length: first.count,
-      timeline:
+      timeline: this.#nextTimeline(id, (of) =>
         left === null || first.count === 0
           ? newTimeline(first)
-          : timelineUntil(left.timeline, eventTimeOf(first)),
+          : timelineUntil(of(left.id), eventTimeOf(first)),
+      ),
       earliest: left?.earliest ?? first.count,
       violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
       testSteps: left?.testSteps?.filter(({ event }) => event < first.count) ?? [],
@@ -96,7 +110,7 @@ export class BranchTree {
       ...branch,
       revision: branch.revision + (length < branch.length ? 1 : 0),
       length,
-      timeline: timelineUntil(branch.timeline, eventTimeOf(world)),
+      timeline: this.#nextTimeline(id, (of) => timelineUntil(of(id), eventTimeOf(world))),
       violations: branch.violations.filter(({ event }) => event <= length),
     }
     const shorter = createBranchLog(log.first, read, stood, log.checkpoints.before(length))
@@ -121,8 +135,9 @@ export class BranchTree {
     const target = this.#stored(id)
     target.log.addSteps(steps)
     let { timeline, divergence, isCompared } = target.branch
+    if (this.tellsStory)
+      timeline = this.#nextTimeline(id, (of) => steps.reduce(extendTimeline, of(id)), steps.length)
     for (const step of steps) {
-      if (this.tellsStory) timeline = extendTimeline(timeline, step)
       isCompared ||= step.record.type === 'hash'
       const sentence = step.applied.divergence
       if (sentence !== null) divergence ??= { event: step.event, sentence }
@@ -132,9 +147,9 @@ export class BranchTree {
   }
 
   jump(id: string, world: World): void {
-    const { log, branch } = this.#stored(id)
-    log.jump(world)
-    this.update(id, { length: world.count, timeline: jumpTo(branch.timeline, world) })
+    this.#stored(id).log.jump(world)
+    const timeline = this.#nextTimeline(id, (of) => jumpTo(of(id), world))
+    this.update(id, { length: world.count, timeline })
   }
 
   /** Earlier events can no longer be read. */
@@ -209,6 +224,12 @@ export class BranchTree {
   /** The number of worlds kept of a branch. */
   checkpoints(id: string): number {
     return this.#stored(id).log.checkpoints.count()
+  }
+
+  /** Every change that concerns a story goes through here. */
+  #nextTimeline(id: string, change: TimelineChange, events = 1): Timeline {
+    if (this.tellsStory) this.#noteChange(id, change, events)
+    return change((branch) => this.branch(branch).timeline)
   }
 
   #stored(id: string): StoredBranch {

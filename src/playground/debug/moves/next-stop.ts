@@ -4,7 +4,8 @@ import type { World } from '../../../core/world/world'
 import { queueOf } from '../../../runtime/cluster/paused'
 import { inDetail, isPartOf } from '../../story/story'
 import type { StoryStep, Subject } from '../../story/story-step'
-import { lastPlot, type PlotVersions } from '../../story/timeline/plot-versions'
+import type { PlotVersions } from '../../story/timeline/plot-data'
+import { lastPlot } from '../../story/timeline/plot-versions'
 
 /** A run up to its last known event, which may be a foreseen one. */
 export interface KnownRun {

@@ -5,7 +5,8 @@ import { faultWords } from '../../story/fault-words'
 import { linksWords } from '../../story/links-words'
 import { isSameAct, type Episode, type EpisodeOf } from '../../story/plot/episodes'
 import { between } from '../../story/timeline/event-list'
-import { plotAt, type PlotVersions } from '../../story/timeline/plot-versions'
+import type { PlotVersions } from '../../story/timeline/plot-data'
+import { plotAt } from '../../story/timeline/plot-versions'
 import { linkActs } from './link-acts'
 
 /** Everything that one click of the user has done. A replay leaves out all of its events, or none. */

@@ -31,9 +31,6 @@ const limits = {
 
 const none: readonly WrongAnswer[] = []
 
-/** For a timeline that has no story. */
-export const noAnswers: Answers = { windows: [], wrong: none, checkedUntil: 0 }
-
 export function answersFrom(world: World): Answers {
   return { windows: [newWindow(world)], wrong: none, checkedUntil: world.count }
 }

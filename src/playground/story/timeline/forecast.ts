@@ -1,7 +1,8 @@
 import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import { plotWithStep, type PlotVersions } from './plot-versions'
+import type { PlotVersions } from './plot-data'
+import { plotWithStep } from './plot-versions'
 
 /** How a paused run will go on if only the earliest possible event happens, again and again. */
 export interface Forecast {
@@ -16,12 +17,6 @@ export interface Forecast {
 export function extendForecast({ records, plot }: Forecast, step: RecordedStep): Forecast {
   const { record, applied } = step
   return { records: [...records, record], world: applied.world, plot: plotWithStep(plot, step) }
-}
-
-/** What is left of a forecast after an event has happened; undefined if it has expected another one. */
-export function forecastAfter(forecast: Forecast, { record }: RecordedStep): Forecast | undefined {
-  const [expected, ...records] = forecast.records
-  return JSON.stringify(record) === JSON.stringify(expected) ? { ...forecast, records } : undefined
 }
 
 /** The last event that has really happened. */

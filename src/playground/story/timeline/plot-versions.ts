@@ -1,27 +1,27 @@
-import { append, at, emptyList, slice, type List } from '../../../core/lib/persistent-list'
+import { append, at, emptyList, slice } from '../../../core/lib/persistent-list'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import type { Fact } from '../facts/fact'
 import { observe, observeJump, observeStart } from '../facts/observe'
 import { emptyPlot, extendPlot, type Plot } from '../plot/plot'
+import { answersFrom, answersUntil, answersWithJump, answersWithStep } from './answers'
 import { between, countThrough, lastOf } from './event-list'
-
-/** The plot of a run, as it was after each event that changed it. A branch continues from the version at its event. */
-export type PlotVersions = List<PlotVersion>
-
-interface PlotVersion {
-  readonly event: number
-  readonly plot: Plot
-  /** Keeps the list from hashing the plot. */
-  readonly digest: 0
-}
-
-/** For a timeline that has no story. It stays empty. */
-export const noPlot: PlotVersions = emptyList()
+import type { PlotVersion, PlotVersions } from './plot-data'
+import { noPlot, provideTeller } from './teller'
 
 const maxVersions = 4096
 
-export function plotFrom(world: World): PlotVersions {
+provideTeller({
+  plotFrom,
+  plotWithStep,
+  plotWithJump,
+  answersFrom,
+  answersWithStep,
+  answersWithJump,
+  answersUntil,
+})
+
+function plotFrom(world: World): PlotVersions {
   return addVersion(noPlot, world.count, extendPlot(emptyPlot, world, observeStart))
 }
 
@@ -30,7 +30,7 @@ export function plotWithStep(before: PlotVersions, step: RecordedStep): PlotVers
 }
 
 /** Continues at a later world, after `skipped` unknown events. */
-export function plotWithJump(before: PlotVersions, world: World, skipped: number): PlotVersions {
+function plotWithJump(before: PlotVersions, world: World, skipped: number): PlotVersions {
   // A story that has not begun has no gap.
   const gap = lastOf(before)?.plot.episodes.length === 0 ? 0 : skipped
   return extend(before, world, (observer) => observeJump(observer, gap))

@@ -1,7 +1,7 @@
 import type { List } from '../../../core/lib/persistent-list'
 import type { Answers } from './answers'
 import type { Forecast } from './forecast'
-import type { PlotVersions } from './plot-versions'
+import type { PlotVersions } from './plot-data'
 import type { MistakeMark, Stretch, TimelineMark, Violation } from './mark'
 
 /**

@@ -7,7 +7,7 @@ import {
   type ExplainedHistory,
 } from '../../../linearizability/explain-history'
 import { flatHistory } from '../../../linearizability/history'
-import { noPlot } from '../../../playground/story/timeline/plot-versions'
+import { noPlot } from '../../../playground/story/timeline/teller'
 import { extendTimeline, newTimeline } from '../../../playground/story/timeline/timeline'
 import { count } from '../../../core/explain/words'
 import { emptyMap } from '../../../core/lib/persistent-map'

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { TimelineMark, Stretch } from '../../../../playground/story/timeline/mark'
-import { noAnswers } from '../../../../playground/story/timeline/answers'
-import { noPlot } from '../../../../playground/story/timeline/plot-versions'
+import { noAnswers, noPlot } from '../../../../playground/story/timeline/teller'
 import type { Timeline } from '../../../../playground/story/timeline/timeline-data'
 import { append, emptyList, type List } from '../../../../core/lib/persistent-list'
 import { drawTimeline, timeText } from './timeline-picture'
