@@ -63,6 +63,14 @@ test('a browser that is too old gets one sentence', async ({ page }) => {
   await expect(new Screen(page).text('This browser is too old')).toBeVisible()
 })
 
+test('the first script is not downloaded again where its copy in the page runs', async ({
+  host,
+  raft,
+}) => {
+  await raft.visit(`${host.address}?speed=0`)
+  expect(host.requests.filter((path) => path.includes('first-script'))).toEqual([])
+})
+
 test("stills turn and servers restart on a host that sends script-src 'self'", async ({
   host,
   raft,
