@@ -23,15 +23,15 @@ interface VisitPlan {
 }
 
 const visits = {
-  'Next in a demo': { hash: '#/demo/figure-8', ready: demo, isTurning: true, budgetKb: 100 },
-  'Next in a lesson': { hash: '#/learn/figure-8', ready: lesson, isTurning: true, budgetKb: 100 },
-  'Next in the 15 minutes': { hash: shortLesson, ready: lesson, isTurning: true, budgetKb: 100 },
-  'first page': { hash: '', ready: ['button[data-status=up]'], budgetKb: 430 },
+  'Next in a demo': { hash: '#/demo/figure-8', ready: demo, isTurning: true, budgetKb: 66 },
+  'Next in a lesson': { hash: '#/learn/figure-8', ready: lesson, isTurning: true, budgetKb: 72 },
+  'Next in the 15 minutes': { hash: shortLesson, ready: lesson, isTurning: true, budgetKb: 85 },
+  'first page': { hash: '', ready: ['button[data-status=up]'], budgetKb: 325 },
   demo: { hash: '#/demo/election', ready: demo, budgetKb: 510 },
   lesson: { hash: '#/learn/figure-8/4', ready: lesson, budgetKb: 460 },
   // The small parts of the screen load while the servers start, and on a busy machine all of them arrive first.
-  sandbox: { hash: '#/sandbox', ready: ['.react-flow [data-status=up]'], budgetKb: 650 },
-  'shared run': { hash: runLink, ready: pastRun, budgetKb: 490 },
+  sandbox: { hash: '#/sandbox', ready: ['.react-flow [data-status=up]'], budgetKb: 610 },
+  'shared run': { hash: runLink, ready: pastRun, budgetKb: 465 },
 } satisfies Readonly<Record<string, VisitPlan>>
 type Visit = keyof typeof visits
 
