@@ -70,13 +70,21 @@ export async function keepOffline(view: ViewStore): Promise<void> {
   if (import.meta.env.DEV || origin === 'null' || !('serviceWorker' in navigator)) return
   // The service worker keeps the files of this version as long as a page holds this lock.
   holdSharedLock(`raft-app/${import.meta.url}`)
-  onToolOpened(view, (keep) => {
-    void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage({ keep }))
+  const opened = new Set<Tool>()
+  async function keepOpened(): Promise<void> {
+    const { active } = await navigator.serviceWorker.ready
+    for (const keep of opened) active?.postMessage({ keep })
+  }
+  onToolOpened(view, (tool) => {
+    opened.add(tool)
+    void keepOpened()
   })
   const registration = await navigator.serviceWorker.register('./service-worker.js')
   // A hard reload bypasses the worker, which also serves `api/v1`.
   if (navigator.serviceWorker.controller === null) registration.active?.postMessage('claim')
   navigator.serviceWorker.addEventListener('controllerchange', () => {
+    // The worker that was told may have been one that keeps no tools.
+    void keepOpened()
     isOutdated().then(
       (isOffered) => newVersionStore.setState({ isOffered }),
       () => {},

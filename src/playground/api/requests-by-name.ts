@@ -153,8 +153,8 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
     server?: Server,
   ): Promise<Answer>
   /**
-   * Overwrites the initial configuration on each of `servers` with one whose voters are `voters`, as if an operator
-   * had edited their settings. This is unsafe: the change doesn't go through the log, so servers can then disagree
+   * Makes each of `servers` believe at once that the cluster began with `voters` as its voters, as if an operator
+   * had edited their settings. A later change of members in a server's log still counts. This is unsafe: the change doesn't go through the log, so servers can then disagree
    * about what a majority is.
    */
   setConfiguration(servers: readonly Server[], voters: readonly Server[]): Promise<Answer>
