@@ -31,7 +31,7 @@ describe('a dialog', () => {
       'Not real',
     ])
     expect(textsOf('dialog li')[0]).toEqual(
-      'The algorithm. Each server runs all of Raft: elections, replication, snapshots, changes of members, and reads.',
+      'The algorithm. Each server runs all of Raft: elections, replication, snapshots, adding and removing servers, and reads.',
     )
     expect(textsOf('[role=status]')).toEqual([''])
     speak('Now.')
