@@ -68,7 +68,8 @@ export function followShownRun(runs: Runs, checkPage = (): void => {}): ShownRun
       void runs.showSandbox()
       await call(({ cluster }) => cluster.backToOwn())
       // A sandbox that has never been shown starts its servers only now.
-      if (shown().where().length === 0) await unchecked.ready()
+      const servers = Object.values(store.getState().clusterStore.getState().world?.servers ?? {})
+      if (servers.every(({ status }) => status === 'starting')) await unchecked.ready()
     },
     debug: {
       ...forwarded((api) => api.debug),
