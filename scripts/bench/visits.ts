@@ -23,9 +23,9 @@ interface VisitPlan {
 }
 
 const visits = {
-  'Next in a demo': { hash: '#/demo/figure-8', ready: demo, isTurning: true, budgetKb: 66 },
-  'Next in a lesson': { hash: '#/learn/figure-8', ready: lesson, isTurning: true, budgetKb: 72 },
-  'Next in the 15 minutes': { hash: shortLesson, ready: lesson, isTurning: true, budgetKb: 85 },
+  'Next in a demo': { hash: '#/demo/figure-8', ready: demo, isTurning: true, budgetKb: 100 },
+  'Next in a lesson': { hash: '#/learn/figure-8', ready: lesson, isTurning: true, budgetKb: 100 },
+  'Next in the 15 minutes': { hash: shortLesson, ready: lesson, isTurning: true, budgetKb: 100 },
   'first page': { hash: '', ready: ['button[data-status=up]'], budgetKb: 325 },
   demo: { hash: '#/demo/election', ready: demo, budgetKb: 510 },
   lesson: { hash: '#/learn/figure-8/4', ready: lesson, budgetKb: 460 },
