@@ -23,7 +23,7 @@ export async function idle(page: Page, address: string): Promise<Result[]> {
   await page.evaluate('raft.pause()')
   const paused = await watch(page, 'the paused sandbox', 'paused')
   await page.goto(`${address}#/learn/figure-8/4`)
-  const lesson = await watch(page, 'a lesson that waits', 'paused')
+  const lesson = await watch(page, 'a lesson that waits', 'review')
   return [
     `5 servers, ${watchedMs / 1000} s each:`,
     ...running,
@@ -34,7 +34,7 @@ export async function idle(page: Page, address: string): Promise<Result[]> {
   ]
 }
 
-async function watch(page: Page, what: string, mode: 'live' | 'paused'): Promise<Result[]> {
+async function watch(page: Page, what: string, mode: 'live' | 'paused' | 'review'): Promise<Result[]> {
   await page.waitForFunction(isReady, mode, { polling: 200 })
   await page.waitForTimeout(settleMs)
   const read = async () => ({
@@ -140,10 +140,10 @@ function countRenders(): void {
 }
 
 /** Runs in the page: whether it is in this mode, has a leader if it runs, and has loaded all its files. */
-function isReady(mode: 'live' | 'paused'): boolean {
+function isReady(mode: 'live' | 'paused' | 'review'): boolean {
   const state = 'raft' in window ? window.raft.state() : null
   if (state?.mode !== mode || navigator.serviceWorker.controller === null) return false
-  return mode === 'paused' || state.servers.some(({ role }) => role === 'leader')
+  return mode !== 'live' || state.servers.some(({ role }) => role === 'leader')
 }
 
 /** Runs in the page: counts the frames in which a callback of the page ran. */
