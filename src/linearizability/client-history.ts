@@ -157,6 +157,12 @@ type DraftOperation = { -readonly [K in keyof RequestedOperation]: RequestedOper
   copies: number
 }
 
+/** What a history begins with. */
+interface Beginning {
+  readonly store: Store
+  readonly underWay: readonly Invoked[]
+}
+
 interface Drafts {
   readonly store: Store
   readonly all: Set<DraftOperation>
@@ -182,9 +188,9 @@ export function requestsOf({ first, initial, localReads, last }: ClientHistory):
 }
 
 /** Executing a long log takes a while, so the result is cached. The key is the latest boot event, or else the first world. */
-const stateCache = new WeakMap<object, InitialState>()
+const stateCache = new WeakMap<object, Beginning>()
 
-function cachedState(first: World, log: readonly Logged[]): InitialState {
+function cachedState(first: World, log: readonly Logged[]): Beginning {
   const booted: Server[] = []
   let key: object = first
   for (const {
@@ -194,17 +200,16 @@ function cachedState(first: World, log: readonly Logged[]): InitialState {
     booted.push(event.server)
     key = event
   }
-  const state = stateCache.get(key) ?? initialStateOf(first, booted)
-  stateCache.set(key, state)
-  return state
+  const known = stateCache.get(key)
+  if (known !== undefined) return known
+  const state = initialStateOf(first, booted)
+  const beginning = { store: state.store, underWay: commandsUnderWay(first, state) }
+  stateCache.set(key, beginning)
+  return beginning
 }
 
-/** Adds the writes that were under way when the run began. A read from before may rightly see older values. */
-function inherit(
-  drafts: Drafts,
-  first: World,
-  { store, undecided }: InitialState,
-): DraftOperation[] {
+/** The commands in the logs and at the clients when the run began, each once. */
+function commandsUnderWay(first: World, { undecided }: InitialState): readonly Invoked[] {
   const commands = undecided.map(({ client: session, serial, operation }): Invoked => {
     return { type: 'invoked', client: addressOf(session), serial, operation, session }
   })
@@ -213,8 +218,12 @@ function inherit(
       const session = request.type === 'command' ? request.session : null
       commands.push({ type: 'invoked', client, serial, operation, session })
     }
-  const distinct = new Map(commands.map((command) => [textOf(command), command]))
-  return [...distinct.values()].flatMap((command) => {
+  return [...new Map(commands.map((command) => [textOf(command), command])).values()]
+}
+
+/** Adds the writes that were under way when the run began. A read from before may rightly see older values. */
+function inherit(drafts: Drafts, first: World, { store, underWay }: Beginning): DraftOperation[] {
+  return underWay.flatMap((command) => {
     if (definitionOf(command.operation).isRead || isExecuted(store, command)) return []
     const draft = addDraft(drafts, command, first.count + 1)
     draft.copies = Infinity
