@@ -34,7 +34,11 @@ export async function idle(page: Page, address: string): Promise<Result[]> {
   ]
 }
 
-async function watch(page: Page, what: string, mode: 'live' | 'paused' | 'review'): Promise<Result[]> {
+async function watch(
+  page: Page,
+  what: string,
+  mode: 'live' | 'paused' | 'review',
+): Promise<Result[]> {
   await page.waitForFunction(isReady, mode, { polling: 200 })
   await page.waitForTimeout(settleMs)
   const read = async () => ({
