@@ -221,6 +221,9 @@ describe('the first chapter, with at most 17 controls at every step,', () => {
     await openPage('#/learn/one-server', [1440, 900])
     for (const lesson of lessons) await complete(lesson, tabToAndPress)
     await patiently(() => expect(location.hash).toMatch(/^#\/learn\/practice-/u))
+    // The question's sentence takes the focus when it appears.
+    await inView(some, button('Show me'))
+    await patiently(() => expect(document.activeElement).toBe(first(sentence)))
     await pressEnterOn(page.getByRole('banner').getByRole('link', { name: 'Learn' }).element())
     for (const { title } of lessons)
       await patiently(() => {
