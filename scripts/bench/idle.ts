@@ -3,6 +3,8 @@ import type { Page } from 'playwright'
 import { browserOf, processesOf } from './browser'
 import { atLeast, atMost, rounded, type Result } from './runner'
 
+type Mode = 'live' | 'paused' | 'review'
+
 const settleMs = 4000
 const watchedMs = 8000
 /** At 1/20× there is one heartbeat a second: its timer, four messages and four replies. */
@@ -34,11 +36,7 @@ export async function idle(page: Page, address: string): Promise<Result[]> {
   ]
 }
 
-async function watch(
-  page: Page,
-  what: string,
-  mode: 'live' | 'paused' | 'review',
-): Promise<Result[]> {
+async function watch(page: Page, what: string, mode: Mode): Promise<Result[]> {
   await page.waitForFunction(isReady, mode, { polling: 200 })
   await page.waitForTimeout(settleMs)
   const read = async () => ({
@@ -144,7 +142,7 @@ function countRenders(): void {
 }
 
 /** Runs in the page: whether it is in this mode, has a leader if it runs, and has loaded all its files. */
-function isReady(mode: 'live' | 'paused' | 'review'): boolean {
+function isReady(mode: Mode): boolean {
   const state = 'raft' in window ? window.raft.state() : null
   if (state?.mode !== mode || navigator.serviceWorker.controller === null) return false
   return mode !== 'live' || state.servers.some(({ role }) => role === 'leader')

@@ -1,6 +1,7 @@
 import { decodeCommand } from '../kv/command'
 import type { Operation } from '../kv/operation'
-import { entryAt, logIndex, type Log, type LogIndex } from '../raft/index'
+import { weakMemoize } from '../lib/memoize'
+import { entryAt, logIndex, type Entry, type Log, type LogIndex } from '../raft/index'
 import { addressOf, type ClientRead, type ClientRequest } from './messages'
 
 interface IdentifiedOperation {
@@ -15,8 +16,13 @@ export function commandId(client: string, serial: number): string {
 
 export function commandAt(log: Log, index: LogIndex): IdentifiedOperation | undefined {
   const entry = entryAt(log, index)
-  return entry?.type === 'command' ? sentIn(entry.command) : undefined
+  return (entry ? sentInEntry(entry) : null) ?? undefined
 }
+
+/** Logs share their entries, so a large command is decoded once, and not again for each new log. */
+const sentInEntry = weakMemoize((entry: Entry): IdentifiedOperation | null =>
+  entry.type === 'command' ? (sentIn(entry.command) ?? null) : null,
+)
 
 export function sentIn(text: string): IdentifiedOperation | undefined {
   const command = decodeCommand(text)

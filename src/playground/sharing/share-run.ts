@@ -21,21 +21,14 @@ import { parseScenarioLink } from './scenario-link'
  * be.
  */
 export async function shareAsLink(run: SharedRun, onProgress?: OnProgress): Promise<string | null> {
-  if (isSurelyLong(run)) return linkIn(run, briefFormatOf(run), onProgress)
+  // Each try folds the whole run, and no format makes this link short.
+  if (run.records.length > maxLinkLength) return linkIn(run, briefFormatOf(run), onProgress)
   const link = await linkIn(run, formatOf(run), onProgress)
   const isBrief = formatOf(run) === briefFormatOf(run)
   if (isBrief || (link !== null && link.length <= maxLinkLength)) return link
   const brief = await linkIn(run, briefFormatOf(run), onProgress)
   // Older pages can't read this format, so it has to be worth it.
   return link !== null && brief !== null && brief.length > 0.9 * link.length ? link : brief
-}
-
-/** Each try to write a link folds the whole run. It is in vain if the run has more events and commands than a short link has characters. */
-function isSurelyLong({ records }: SharedRun): boolean {
-  const commands = records.flatMap((record) =>
-    record.type === 'clientStep' ? record.inputs.filter(({ type }) => type === 'submit') : [],
-  )
-  return records.length + commands.length > maxLinkLength
 }
 
 /** A longer run gets no link: at four bytes an event, it would be too long to use. */
@@ -46,7 +39,7 @@ export async function shareWithoutQuiet(
   run: SharedRun,
   onProgress?: OnProgress,
 ): Promise<string | null> {
-  const whole = isSurelyLong(run) ? null : await shareAsLink(run, onProgress)
+  const whole = run.records.length <= maxLinkLength ? await shareAsLink(run, onProgress) : null
   if (whole !== null && whole.length <= maxLinkLength) return whole
   const shorter = await inSlices(shorten(run), onProgress)
   if (shorter === run && whole !== null) return whole

@@ -1,13 +1,6 @@
 import { weakMemoize } from '../../../core/lib/memoize'
-import {
-  entriesOf,
-  lastIndex,
-  logIndex,
-  type Entry,
-  type Log,
-  type LogIndex,
-} from '../../../core/raft/index'
-import { sentIn } from '../../../core/server/sent-command'
+import { lastIndex, type Log, type LogIndex } from '../../../core/raft/index'
+import { commandsBetween } from '../../../core/server/sent-command'
 import { committedLog } from '../../../core/world/committed'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -27,16 +20,6 @@ export function isInSomeLog({ servers }: World, id: string): boolean {
 
 /** The index of each recent command in a log, by its id. A retry adds a later entry, which is not executed. */
 export const commandsIn = weakMemoize((log: Log): ReadonlyMap<string, LogIndex> => {
-  const first = Math.max(log.baseIndex, lastIndex(log) - searchedEntries) + 1
-  const indexes = new Map<string, LogIndex>()
-  for (const [i, entry] of entriesOf(log, logIndex(first)).entries()) {
-    const id = commandIdOf(entry)
-    if (id !== null && !indexes.has(id)) indexes.set(id, logIndex(first + i))
-  }
-  return indexes
+  const recent = commandsBetween(log, lastIndex(log) - searchedEntries + 1, lastIndex(log))
+  return new Map([...recent].map(([id, { index }]) => [id, index]))
 })
-
-/** Logs share their entries, so a large command is decoded once, and not again for each new log. */
-const commandIdOf = weakMemoize((entry: Entry): string | null =>
-  entry.type === 'command' ? (sentIn(entry.command)?.id ?? null) : null,
-)
