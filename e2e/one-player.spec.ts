@@ -29,7 +29,12 @@ const prepared: readonly Prepared[] = [
     takeOver: null,
     isOverSandbox: true,
   },
-  { kind: 'a frame', address: './?embed#/learn/in-15-minutes/why-copies', takeOver: null },
+  { kind: 'a demo in a frame', address: './?embed#/demo/write/2', takeOver: null },
+  {
+    kind: 'a lesson in a frame',
+    address: './?embed#/learn/in-15-minutes/why-copies',
+    takeOver: null,
+  },
 ]
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })

@@ -4,12 +4,7 @@ import { fileURLToPath } from 'node:url'
 const screen = 'ui/playground/screen/Screen.tsx'
 const talk = 'ui/playground/talk/TalkPage.tsx'
 const storyMoves = 'playground/debug/moves/story-moves.ts'
-const screenParts = [
-  screen,
-  storyMoves,
-  'ui/playground/debugger/RuleBand.tsx',
-  'ui/playground/debugger/StopBand.tsx',
-]
+const screenParts = [screen, storyMoves, 'ui/playground/debugger/StopBand.tsx']
 const sandbox = [...screenParts, 'ui/playground/stage/Flow.tsx']
 /** The code that writes a story. The first page and lessons load it once they work, without the story's words. */
 const teller = 'playground/story/timeline/plot-versions.ts'
@@ -36,7 +31,12 @@ const commonPages = {
 export const pages: Readonly<Record<string, readonly string[]>> = {
   ...commonPages,
   debug: sandbox,
-  rule: [...sandbox, ...link, 'ui/app/sharing/open-rule-run.ts'],
+  rule: [
+    ...sandbox,
+    ...link,
+    'ui/app/sharing/open-rule-run.ts',
+    'ui/playground/debugger/RuleBand.tsx',
+  ],
   file: [...commonPages.run, readFile],
   opened: [...commonPages.run, 'ui/app/sharing/open-saved-page.ts'],
   whatIf: [...commonPages.run, talk, 'ui/app/sharing/open-saved-page.ts'],
@@ -52,6 +52,7 @@ export const pages: Readonly<Record<string, readonly string[]>> = {
   solution: ['ui/course/pages/SolutionPage.tsx'],
   lab: ['lab/ui/LabPage.tsx'],
   trace: ['lab/ui/judge/CheckPage.tsx'],
+  'framed-demo': [frame, 'ui/app/embed/FramedDemo.tsx', ...link, 'ui/app/sharing/open-demo.ts'],
   'framed-lesson': [frame, 'ui/app/embed/FramedLesson.tsx', openBranches],
   'framed-run': [frame, 'ui/app/embed/FramedRun.tsx', storyMoves, ...link, readLink],
 }

@@ -104,7 +104,7 @@ function showSentence(text: string): void {
 function preloadPage(route: Page | null): void {
   const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
   const page = route?.page === 'link' ? route.kind : (route?.page ?? 'sandbox')
-  const frame = page === 'lesson' ? 'framed-lesson' : 'framed-run'
+  const frame = page === 'lesson' || page === 'demo' ? `framed-${page}` : 'framed-run'
   const name = new URL(location.href).searchParams.has('embed') ? frame : isLanding ? 'intro' : page
   const lists = document.querySelectorAll<HTMLMetaElement>('meta[name^=later]')
   const later = Array.from(lists).flatMap(({ content }) => content.split(' '))

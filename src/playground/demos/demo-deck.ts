@@ -1,16 +1,11 @@
 import { entries } from '../../core/lib/persistent-map'
-import { worldHash } from '../../core/world/hash'
 import { newWorld } from '../../core/world/new-world'
 import type { World } from '../../core/world/world'
 import { endOf, replayDeck, type Deck, type Replay } from '../../deck/deck'
 import { lessonOf } from '../../deck/lesson'
 import { makeDeck } from '../../deck/make-deck'
-import {
-  defaultView,
-  firstEventOf,
-  type BesideBranch,
-  type SharedRun,
-} from '../../runtime/recording/shared-run'
+import { sharedRunOf } from '../../deck/shared-run-of'
+import { firstEventOf, type SharedRun } from '../../runtime/recording/shared-run'
 import { inDetail, storyOf } from '../story/story'
 import type { StoryStep, Subject } from '../story/story-step'
 import { extendTimeline, newTimeline } from '../story/timeline/timeline'
@@ -52,32 +47,10 @@ export async function makeDemoDeck(demo: Demo): Promise<DemoDeck> {
     return inDetail(storyOf(timeline))
   })
   const [substeps = []] = stories
-  const moment = substeps[0]?.event ?? firstEventOf(main.header)
-  const run: SharedRun = {
-    header: { ...main.header, run: runOfDemo(demo) },
-    records: main.records,
-    stood: [],
-    name: demo.title,
-    beside: otherEndingOf(deck, at),
-    moment,
-    hash: worldHash(at({ run: 0, event: moment }).world),
-    ...defaultView,
-  }
+  const opensAt = { run: 0, event: substeps[0]?.event ?? firstEventOf(main.header) }
+  const names = [demo.title, 'the other ending'] as const
+  const run = sharedRunOf(deck, { run: runOfDemo(demo), names, opensAt }, at)
   return { deck, marks: marksOf(deck, at, stories), run, substeps }
-}
-
-function otherEndingOf(deck: Deck, at: Replay): BesideBranch | null {
-  const other = deck.recordings[1]
-  if (other === undefined) return null
-  return {
-    name: 'the other ending',
-    parting: firstEventOf(other.header),
-    records: other.records,
-    stood: [],
-    isShown: false,
-    isFirst: false,
-    hash: worldHash(at(endOf(deck, 1)).world),
-  }
 }
 
 /** `stories` has the substeps of each recording. */

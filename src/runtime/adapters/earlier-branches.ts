@@ -56,7 +56,7 @@ const storedTitles: Readonly<Record<string, string>> = {
 }
 
 /**
- * Whether a branch is a demo or a rule's run (`rules/rule-run.ts`) that the user has not renamed. An act in either one
+ * Whether a branch is a demo or a rule's run (`rules/rule-deck.ts`) that the user has not renamed. An act in either one
  * begins a branch with another id.
  */
 function isPrepared({ id, name }: Pick<KeptBranch, 'id' | 'name'>): boolean {

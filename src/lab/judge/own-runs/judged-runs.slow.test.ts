@@ -7,7 +7,7 @@ import type { Rules } from '../../../core/raft/index'
 import { lessonFiles } from '../../../course/lesson/course'
 import { fuzzerTraces, raftMessagesIn, recorders, traceOfRun, verdictOf } from './testing/run-trace'
 import { newWorld } from '../../../core/world/new-world'
-import { recordRuleRun } from '../../../playground/debug/rules/rule-run'
+import { makeRuleDeck } from '../../../playground/debug/rules/rule-deck'
 
 describe('the judge finds nothing in correct runs', () => {
   it.each([
@@ -82,7 +82,7 @@ describe('the judge notices a rule that is switched off', () => {
     ['bothHalvesDecide', 'leader-lacks-committed'],
     ['rollBackConfiguration', 'leader-lacks-committed'],
   ])('%s in its scenario: %s', async (rule, expected) => {
-    const { header, records, beside } = (await recordRuleRun(rule)).run
+    const { header, records, beside } = (await makeRuleDeck(rule)).run
     const without = [...records.slice(0, beside?.parting), ...(beside?.records ?? [])]
     expect(verdictOf(traceOfRun(newWorld(header), records)).result).toBe('nothing forbidden')
     expect(verdictOf(traceOfRun(newWorld(header), without)).finding?.rule).toBe(expected)

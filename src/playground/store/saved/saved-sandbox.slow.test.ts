@@ -11,7 +11,7 @@ import { keptRun, maxEvents } from '../../debug/branches/branch-file'
 import { maxBranches } from '../../debug/branches/save-branch'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
-import { recordRuleRun } from '../../debug/rules/rule-run'
+import { makeRuleDeck } from '../../debug/rules/rule-deck'
 import { storyOf } from '../../story/story'
 import { branchOf, endOf, openSavedTab, shownHash, type SavedTab } from '../../testing/saved-tab'
 import { stubBrowser } from '../../testing/stub-browser'
@@ -341,7 +341,7 @@ describe('an act in the past', () => {
 describe('the stored branches', () => {
   it('leave out the own cluster and an opened run', async () => {
     const { cluster, hide, storedNames } = await openUsedPage()
-    await cluster.open((await recordRuleRun('rememberVote')).run)
+    await cluster.open((await makeRuleDeck('rememberVote')).run)
     await cluster.fork()
     hide()
     await expect.poll(storedNames).toEqual(['fork 1'])

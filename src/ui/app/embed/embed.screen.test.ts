@@ -6,6 +6,8 @@ import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { describeStep } from '../../../core/explain/sentences'
 import { storyOf } from '../../../playground/story/story'
+import { makeDemoDeck } from '../../../playground/demos/demo-deck'
+import { findDemo } from '../../../playground/demos/demos'
 import { shownBranch } from '../../../playground/store/debug-store'
 import partition from '../../../playground/testing/partition-demo.link.txt?raw'
 import staleRead from '../../../playground/testing/stale-read.link.txt?raw'
@@ -206,6 +208,51 @@ describe('a lesson in a frame', () => {
     await openFrame('#/learn/elect-s2')
     await sees('Your goal: Make S2 the leader.')
     expect(stepRow()).toBe('(Undo) | Start again | Hint | Open in the playground')
+  })
+})
+
+describe('a demo in a frame', () => {
+  async function openDemo(name: string, query = '') {
+    const { deck } = await makeDemoDeck(findDemo(name) ?? expect.unreachable())
+    const slides = deck.slides.map(({ sentence, point }) => ({
+      text: sentence,
+      step: point?.event,
+    }))
+    return { slides, frame: await openFrame(`?embed&start=first#/demo/${name}${query}`) }
+  }
+
+  it('has the slides of its own page, and plays them by itself', async () => {
+    const { slides, frame } = await openDemo('write')
+    await frame.reports({ ...slides[0] })
+    expect(stepRow()).toBe(`(Back) | Play | Next | 1 of ${slides.length} | Open in the playground`)
+    await frame.press('Next')
+    await frame.reports({ ...slides[1] })
+    await frame.user.keyboard('{End}')
+    await frame.reports({ ...slides.at(-1) })
+    expect(location.hash).toBe(`#/demo/write/${slides.length}`)
+    frame.send({ raft: 'play' })
+    await frame.reports({ ...slides[0], isPlaying: true })
+    frame.send({ raft: 'pause' })
+    await frame.reports({ isPlaying: false })
+  })
+
+  it('counts events for the page around it, also during a motion, and follows', async () => {
+    const { slides, frame } = await openDemo('write')
+    await frame.reports({ ...slides[0] })
+    await frame.press('Next')
+    frame.send({ raft: 'goTo', step: slides[3]?.step })
+    await frame.reports({ ...slides[3] })
+    expect(stepRow()).toContain('| 4 of')
+    frame.send({ raft: 'previous' })
+    await waitFor(() => expect(stepRow()).toContain('| 3 of'))
+    expect(frame.cluster.state().moment?.event).toBeGreaterThan(slides[2]?.step ?? Infinity)
+  })
+
+  it('is a run without slides if its address names a panel', async () => {
+    const { frame } = await openDemo('write', '?panel=story')
+    await frame.reports({ raft: 'state' })
+    const { substeps } = await makeDemoDeck(findDemo('write') ?? expect.unreachable())
+    await frame.reports({ text: substeps[0]?.sentence })
   })
 })
 

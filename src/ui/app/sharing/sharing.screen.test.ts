@@ -11,7 +11,6 @@ import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { openLink as readLink } from '../../../playground/sharing/read-run-link'
 import { openFile } from '../../../playground/sharing/share-run'
 import { parseRoute, type LinkPage as Link } from '../../../route'
-import { ruleRunStore } from '../../../playground/store/rule-run-store'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { editScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
@@ -492,23 +491,6 @@ describe('a link', () => {
     expect(noticesOf(app)).toMatchInlineSnapshot(`
       [
         "The scenario of this link has an error in line 2, column 3: Expected one of cluster, spare, opt, …, not \`zzzzzz\`.",
-      ]
-    `)
-  })
-
-  it('to a rule shows a run without it, beside one with it', async () => {
-    const app = await openLink('#/run?rule=ONEvotePerTerm.')
-    await waitFor(() =>
-      expect(app.viewStore.getState().route).toMatchObject({ page: 'debug', tab: 'branches' }),
-    )
-    const [run] = Object.values(ruleRunStore.getState())
-    const nameOf = (id?: string) =>
-      app.cluster.state().branches.find((branch) => branch.id === id)?.name
-    expect([run?.title, nameOf(run?.off.branch), nameOf(run?.on.branch)]).toMatchInlineSnapshot(`
-      [
-        "A server votes for at most one candidate a term",
-        "rule off",
-        "rule on",
       ]
     `)
   })

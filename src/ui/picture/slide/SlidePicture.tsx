@@ -164,7 +164,7 @@ interface SlideRowsProps extends Pick<SlidePictureProps, 'story'> {
   readonly showsTerms: boolean
 }
 
-/** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
+/** A lesson or a demo tells the logs what to mark their changes against. Elsewhere the story of the run does. */
 function SlideRows({ story, hasLogs, showsTerms }: SlideRowsProps) {
   const told = useRowParts(chips, { hasLogs })
   const spec = usePicture()
@@ -175,7 +175,8 @@ function SlideRows({ story, hasLogs, showsTerms }: SlideRowsProps) {
   }))
   const logs = { size: 'slide', showsTerms, told } as const
   if (before !== undefined && !followsStory(spec)) return <Logs {...logs} before={before} />
-  if (story !== undefined) return <story.Logs {...logs} since={before} />
+  if (story !== undefined && around.isDemoSlide !== true)
+    return <story.Logs {...logs} since={before} />
   const { subject, before: ofStory } = step ?? around
   const followed = subject?.type === 'entry' ? subject.index : undefined
   return <Logs {...logs} before={before ?? ofStory} followed={followed} />

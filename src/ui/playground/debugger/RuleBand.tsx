@@ -1,51 +1,61 @@
-import { ruleRunStore, type OpenedRuleRun } from '../../../playground/store/rule-run-store'
+import { useState } from 'react'
+import { createStore } from 'zustand/vanilla'
+
+import { firstPosition } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
+import { slideShown, useOpenedPlayer } from '../../player/opened-deck'
+import { usePlayerState } from '../../player/use-player'
 import styles from './Bands.module.css'
+import type { OpenedRule } from './opened-rule'
 
 /** Says what came of a rule's run while one of its two branches is shown, and switches between them. */
-export function RuleBand() {
-  const { debugStore } = useStores()
-  const shown = useFrameStore(debugStore, (state) => state.shown)
-  const runs = useFrameStore(ruleRunStore, (state) => Object.values(state))
-  const opened = runs.find(({ off, on }) => off.branch === shown || on.branch === shown)
-  return opened && <Outcome opened={opened} side={opened.on.branch === shown ? 'on' : 'off'} />
+export function RuleBand({ opened }: { readonly opened: OpenedRule }) {
+  const shown = useFrameStore(useStores().debugStore, (state) => slideShown(opened, state))
+  return shown && <Outcomes opened={opened} firstStep={shown.index + 1} />
 }
 
-const sides = ['off', 'on'] as const
-type Side = (typeof sides)[number]
-const labels: Readonly<Record<Side, string>> = { off: 'Without the rule', on: 'With the rule' }
+/** The names of the deck's slides. */
+const labels = ['Without the rule', 'With the rule'] as const
 
-function Outcome({ opened, side }: { readonly opened: OpenedRuleRun; readonly side: Side }) {
+interface OutcomesProps {
+  readonly opened: OpenedRule
+  readonly firstStep: number
+}
+
+function Outcomes({ opened, firstStep }: OutcomesProps) {
   const { viewStore } = useStores()
-  const { goTo } = useRequest('notice')
+  // The history entry has the debugger's moment, from which the step follows.
+  const [position] = useState(() => createStore(() => ({ ...firstPosition, step: firstStep })))
+  const player = useOpenedPlayer(opened, position)
+  const { index, text } = usePlayerState(player)
   const isComparing = useFrameStore(viewStore, ({ stage }) => stage === 'compare')
-  const { sentence } = opened[side]
-  useSpoken(`${labels[side]}: ${sentence}`)
-  const show = (chosen: Side) => {
+  useSpoken(`${labels[index]}: ${text}`)
+  function show(chosen: number): void {
     if (isComparing) viewStore.setState({ stage: 'ring' })
-    goTo(opened[chosen].event, opened[chosen].branch)
+    if (chosen === index) player.cut()
+    else player.goTo(chosen + 1)
   }
-  const compared = { a: opened.off.branch, b: opened.on.branch }
+  const [withRule = '', withoutRule = ''] = opened.branches
+  const compared = { a: withoutRule, b: withRule }
   return (
     <div className={styles.rule} role="group" aria-label="What this rule protects">
       <p>
         <span>
-          {labels[side]} “{opened.title}”:
+          {labels[index]} “{opened.title}”:
         </span>{' '}
-        {sentence}
+        {text}
       </p>
       <div>
-        {sides.map((each) => (
+        {labels.map((label, each) => (
           <button
-            key={each}
+            key={label}
             type="button"
-            aria-pressed={each === side && !isComparing}
+            aria-pressed={each === index && !isComparing}
             onClick={() => show(each)}
           >
-            {labels[each]}
+            {label}
           </button>
         ))}
         <button

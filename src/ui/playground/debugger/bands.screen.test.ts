@@ -9,12 +9,10 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { withName } from '../../../runtime/adapters/branches-indexeddb'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
 import { panelOf } from '../../../playground/store/navigate'
-import { ruleRunStore } from '../../../playground/store/rule-run-store'
 import { goLive } from '../../actions/playback/live'
 import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
 import { becomes, seesTexts } from '../../app/testing/read-page'
 import { BranchesSection } from './BranchesSection'
-import { RuleBand } from './RuleBand'
 import { StopBand } from './StopBand'
 
 /** S1 campaigns in `main`. `fork 1` leaves it before that, and is live. */
@@ -31,27 +29,40 @@ function placeOf({ debugStore }: OpenedApp): readonly unknown[] {
 
 describe('the band of a rule’s run', () => {
   it('tells the outcome of the shown side, and leads to the other and to both', async () => {
-    const app = await openApp('#/debug', { header: plainHeader, only: createElement(RuleBand) })
-    await fork(app)
-    const [on = '', off = ''] = app.debugStore.getState().branches.map(({ id }) => id)
-    ruleRunStore.setState({
-      [on]: {
-        title: 'One vote',
-        on: { branch: on, event: 7, sentence: 'One leads.' },
-        off: { branch: off, event: 6, sentence: 'Two lead.' },
-      },
-    })
-    const shown = 'p, [aria-pressed=true]'
-    await seesTexts(shown, ['Without the rule “One vote”: Two lead.', 'Without the rule'])
+    const app = await openApp('#/run?rule=ONEvotePerTerm.')
+    const band = '[aria-label="What this rule protects"] :is(p, [aria-pressed=true])'
+    const rule = '“A server votes for at most one candidate a term”'
+    const without = [
+      `Without the rule ${rule}: S2 voted for S1 and then for S3. Each has a majority, so term 1 has two leaders.`,
+      'Without the rule',
+    ]
+    const leaders = () =>
+      Object.values(app.cluster.state().moment?.world.servers ?? {})
+        .filter(({ server }) => server?.raft.role.type === 'leader')
+        .map(({ id }) => id)
+    await seesTexts(band, without)
+    expect([placeOf(app)[0], leaders()]).toEqual(['rule off', ['S1', 'S3']])
+    const off = app.cluster.state().shown
+
     await app.press('Compare')
-    await seesTexts('[aria-pressed=true]', ['Compare'])
-    expect(app.viewStore.getState()).toMatchObject({
-      stage: 'compare',
-      compared: { a: off, b: on },
-    })
+    await seesTexts(band, [without[0], 'Compare'])
     await app.press('With the rule')
-    await seesTexts(shown, ['With the rule “One vote”: One leads.', 'With the rule'])
-    expect([app.viewStore.getState().stage, ...placeOf(app)]).toEqual(['ring', 'main', 7])
+    await seesTexts(band, [
+      `With the rule ${rule}: S2 refuses S3, because it has voted for S1. Only S1 leads.`,
+      'With the rule',
+    ])
+    await becomes(() => [placeOf(app)[0], leaders()], ['rule on', ['S1']])
+    expect(app.viewStore.getState()).toMatchObject({
+      stage: 'ring',
+      compared: { a: off, b: app.cluster.state().shown },
+    })
+
+    // The band follows the debugger, and its button leads back to the damage.
+    await app.cluster.goTo(1, off)
+    await seesTexts(band, without)
+    await app.cluster.move('start')
+    await app.press('Without the rule')
+    await becomes(leaders, ['S1', 'S3'])
   })
 })
 

@@ -9,15 +9,16 @@ import { navigate } from '../../../playground/store/navigate'
 import { stopScenario } from '../../../playground/store/scenario-run-store'
 import type { Stores } from '../../parts/stores'
 
-/** Shows a run from a link or a file as it was shared. Rejects with the reason if it was refused. */
-export async function showRun(opened: Opened, stores: Stores): Promise<void> {
+/** Shows a run from a link or a file as it was shared. Resolves with its branches, or rejects with the reason if it was refused. */
+export async function showRun(opened: Opened, stores: Stores): Promise<readonly string[]> {
   const { cluster, clusterStore, viewStore, place } = stores
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
   const { run, complaints } = opened
   // Its next line would bring the present back.
   stopScenario()
   const { branch, beside } = await cluster.open(run)
-  if (place !== undefined && place.shown() !== stores) return
+  const branches = beside === null ? [branch] : [branch, beside]
+  if (place !== undefined && place.shown() !== stores) return branches
   const compared = beside === null ? null : { a: branch, b: beside }
   // Compare needs a second branch, which this run doesn't have.
   const stage = run.stage === 'compare' && compared === null ? 'ring' : run.stage
@@ -29,6 +30,7 @@ export async function showRun(opened: Opened, stores: Stores): Promise<void> {
     })
   }
   for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
+  return branches
 }
 
 /**
@@ -51,10 +53,11 @@ export async function openRunFile(
   const { viewStore, place } = stores
   const { openFile } = await import('../../../playground/sharing/share-run')
   const opened = await openFile(file, onProgress)
-  if (opened.type === 'refused') return showRun(opened, stores)
+  if (opened.type === 'refused') throw new RequestError(opened.refusal)
   if (place === undefined) {
     navigate(viewStore, { page: 'sandbox' })
-    return showRun(opened, stores)
+    await showRun(opened, stores)
+    return
   }
   const id = newRunName()
   latest = { id, opened }

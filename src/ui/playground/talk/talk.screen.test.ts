@@ -16,7 +16,7 @@ import {
 } from '../../app/testing/read-page'
 import { selectServerOf } from '../../app/testing/select-server'
 import { openSlides, says, setReducedMotion, stepRow } from '../../app/testing/slides'
-import { openedDemos } from './demo-player'
+import { openedDemos } from './opened-demo'
 
 const invitation = /^Your turn/u
 const menuItems = () => attributesOf('[role=menuitem]', 'aria-label')

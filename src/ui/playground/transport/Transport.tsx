@@ -21,6 +21,7 @@ import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
+import { openedRules } from '../debugger/opened-rule'
 import { ConversationChip, StepSize } from './StepSize'
 import { useFirstMistake } from './use-first-mistake'
 
@@ -29,6 +30,7 @@ const StopBand = lazy(async () => (await import('../debugger/StopBand')).StopBan
 
 /** The time bar of the sandbox, with the size of a step, its speed, *Live*, and the story as a line. */
 export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'present' }) {
+  const rule = openedRules.get(useStores().cluster)
   return (
     <TimeBar
       size={size}
@@ -37,7 +39,7 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
         <>
           <Followers />
           <Region name="A part of the time bar" isSmall>
-            <RuleBand />
+            {rule && <RuleBand opened={rule} />}
             <StopBand />
           </Region>
         </>

@@ -10,7 +10,7 @@ import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openDebugger } from '../open-debugger'
-import { recordRuleRun } from './rule-run'
+import { makeRuleDeck } from './rule-deck'
 
 const rules = Object.keys(allRules) as (keyof Rules)[]
 
@@ -36,7 +36,8 @@ it.each(rules)('%s: the damage happens without the rule, and not with it', async
 })
 
 it.each(rules)('%s: the run opens at its damage, beside the run with the rule', async (rule) => {
-  const { run, off, on } = await recordRuleRun(rule)
+  const { run, deck } = await makeRuleDeck(rule)
+  const off = deck.slides[0]?.point ?? expect.unreachable()
   const debug = openDebugger(openSimulatedCluster(plainHeader))
   const { beside } = await debug.open(run)
   const { branches, moment, live, own } = debug.state()
@@ -48,7 +49,7 @@ it.each(rules)('%s: the run opens at its damage, beside the run with the rule', 
   expect(withoutRule).toMatchObject({ divergence: null, isCompared: true })
   expect(withoutRule?.violations.filter(({ event }) => event > off.event)).toEqual([])
   expect(withoutRule?.length).toBeLessThan(120)
-  for (const { sentence } of [off, on]) expect(sentence).toMatch(/^.{20,150}\.$/u)
+  for (const { sentence } of deck.slides) expect(sentence).toMatch(/^.{20,150}\.$/u)
 })
 
 it.each([
@@ -57,7 +58,7 @@ it.each([
   ['commitOnlyMatched', 'State Machine Safety'],
 ] as const)('%s: people and programs are told of %s', async (rule, name) => {
   const debug = openDebugger(openSimulatedCluster(plainHeader))
-  await debug.open((await recordRuleRun(rule)).run)
+  await debug.open((await makeRuleDeck(rule)).run)
   const withoutRule = debug.state().branches[2]
   expect(withoutRule?.timeline.violations.map(({ invariant }) => invariant)).toContain(name)
   expect(withoutRule?.violations.map(({ invariant }) => invariant)).toContain(name)
@@ -69,7 +70,7 @@ it.each([
   ['ignoreStaleSnapshots', 'snapshotInstalled'],
 ] as const)('%s: the deciding event is %s, although more follow', async (rule, decision) => {
   const debug = openDebugger(openSimulatedCluster(plainHeader))
-  await debug.open((await recordRuleRun(rule)).run)
+  await debug.open((await makeRuleDeck(rule)).run)
   const { moment } = debug.state()
   expect(moment?.isEnd).toBe(false)
   expect(moment?.recent.at(-1)?.applied.decisions.map(({ type }) => type)).toContain(decision)
