@@ -14,7 +14,14 @@ import staleRead from '../../../playground/testing/stale-read.link.txt?raw'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
 import { all, find, one, seesTexts } from '../testing/read-page'
-import { clickStep, openSlides, says, shortLesson, stepRow } from '../testing/slides'
+import {
+  clickStep,
+  openSlides,
+  says,
+  setReducedMotion,
+  shortLesson,
+  stepRow,
+} from '../testing/slides'
 import { embedOptions } from './embed-options'
 import type { FrameMessage } from './frame-messages'
 import { Embed } from './open-embed'
@@ -237,9 +244,11 @@ describe('a demo in a frame', () => {
   })
 
   it('counts events for the page around it, also during a motion, and follows', async () => {
-    const { slides, frame } = await openDemo('write')
+    const { slides, frame } = await openDemo('election')
     await frame.reports({ ...slides[0] })
+    setReducedMotion(false)
     await frame.press('Next')
+    await one('[data-sentence][aria-busy=true]')
     frame.send({ raft: 'goTo', step: slides[3]?.step })
     await frame.reports({ ...slides[3] })
     expect(stepRow()).toContain('| 4 of')
@@ -253,6 +262,7 @@ describe('a demo in a frame', () => {
     await frame.reports({ raft: 'state' })
     const { substeps } = await makeDemoDeck(findDemo('write') ?? expect.unreachable())
     await frame.reports({ text: substeps[0]?.sentence })
+    expect(stepRow()).toContain(`| 1 of ${substeps.length} |`)
   })
 })
 
