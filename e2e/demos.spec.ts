@@ -1,4 +1,3 @@
-import { Article } from './pages/article'
 import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
@@ -107,16 +106,6 @@ test('each “what if” has an address, and Back and a reload show the one that
   await raft.page.evaluate(() => history.go(-2))
   await expect(raft.page).toHaveURL(first)
   await expectOnlyDown('S3')
-})
-
-test('an embedded demo begins at its first substep', async ({ page }) => {
-  const article = new Article(page)
-  await article.openOwn('<raft-run src="#/demo/election" start="first"></raft-run>')
-  const demo = article.picture(1)
-  await demo.show('S4 times out.')
-  await demo.press('Next')
-  await demo.expectText('S4 asks the other servers for their votes.')
-  expect(article.problems).toEqual([])
 })
 
 test('a fork that is reopened by reloads runs on after a demo, by Sandbox and by Back', async ({

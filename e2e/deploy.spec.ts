@@ -1,3 +1,6 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
 import type { Page } from '@playwright/test'
 
 import { startHost } from '../scripts/tour/host.mjs'
@@ -55,6 +58,27 @@ test('a tab left open keeps its parts through several deploys, and its copy is d
   await page.close()
   await deploy('fifth')
   expect(await keptVersions(otherTab)).toEqual(['fourth', 'fifth'])
+  host.close()
+})
+
+test('a new service worker keeps the lab that was opened under one that kept no tools', async ({
+  page,
+}, { outputDir }) => {
+  const first = writeVersion('first', outputDir)
+  const script = join(first.folder, 'service-worker.js')
+  writeFileSync(script, readFileSync(script, 'utf8').replace('event.data?.keep in tools', 'false'))
+  const host = await startHost(first.folder)
+  await page.goto(`${host.address}?speed=0#/lab`)
+  await untilActive(page, first)
+  await untilRegistered(page)
+  const isLabKept = () =>
+    page.evaluate(async () => (await caches.match('opened/lab')) !== undefined)
+  expect(await isLabKept()).toBe(false)
+
+  const second = writeVersion('second', outputDir)
+  host.deploy(second.folder)
+  await untilActive(page, second)
+  await expect.poll(isLabKept).toBe(true)
   host.close()
 })
 

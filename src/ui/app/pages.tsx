@@ -3,7 +3,7 @@ import { createElement, type ReactNode } from 'react'
 import { RequestError } from '../../core/lib/request-error'
 import { isLinked, isTalk, type Page, type PageName, type PageNamed } from '../../route'
 import { earlyText } from '../course/lesson/early-text'
-import { lazy } from '../parts/Region'
+import { lazy, whyNotLoaded } from '../parts/Region'
 import { LazyFlow } from '../playground/stage/lazy-flow'
 import { Editable } from '../playground/board/Editable'
 import { FirstRunPage } from './first-run/FirstRunPage'
@@ -43,7 +43,7 @@ export const openAnyFile = createFileOpener({
 /** The lab is loaded only when it is first needed, and by then its files may be out of reach. */
 function refuseFile(): never {
   throw new RequestError(
-    'Nothing was opened, because the lab could not be loaded. The network may be down, or the site has a new version. A reload keeps your data.',
+    `Nothing was opened, because the lab could not be loaded. ${whyNotLoaded()} A reload keeps your data.`,
   )
 }
 

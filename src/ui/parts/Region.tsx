@@ -51,9 +51,7 @@ export class Region extends Component<RegionProps, RegionState> {
     const { error } = this.state
     const isMissing = error instanceof LoadError
     const title = `${name} could not be ${isMissing ? 'loaded' : 'shown'}.`
-    const why = isMissing
-      ? 'The network may be down, or the site has a new version.'
-      : `An error occurred: ${reasonOf(error)}`
+    const why = isMissing ? whyNotLoaded() : `An error occurred: ${reasonOf(error)}`
     return (
       <div role="alert" className={styles.failed} data-small={isSmall} style={{ gridArea: area }}>
         <p title={isSmall ? why : undefined}>
@@ -71,6 +69,13 @@ export class Region extends Component<RegionProps, RegionState> {
       </div>
     )
   }
+}
+
+/** Why a part of the site may not have arrived. */
+export function whyNotLoaded(): string {
+  return navigator.onLine
+    ? 'The network may be down, or the site has a new version.'
+    : 'You are offline. The lab and the editors work offline only after you have opened them once with a network.'
 }
 
 /** A part of the page could not be loaded. */

@@ -52,6 +52,10 @@ it('a part that could not be loaded is loaded again by Try again', async () => {
   expect(attributesOf('p', 'title')).toEqual([
     'The network may be down, or the site has a new version.',
   ])
+  const onLine = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false)
+  onTestFinished(() => onLine.mockRestore())
+  await press('Try again')
+  await waitFor(() => expect(attributesOf('p', 'title')[0]).toMatch(/^You are offline\. The lab/u))
   isOnline = true
   await press('Try again')
   await seesTexts('body', ['three entries'])
