@@ -86,9 +86,6 @@ const labUsers = [
 /** Tests, the contracts that adapters share, and code that only those use. */
 const tests = /\.(test|contract)\.ts$|\/testing\//
 
-/** Shows the tests' sample states under `npm run dev`. It is not part of the built site. */
-const preview = 'src/ui/app/preview.tsx'
-
 /** The files that may import each package. Packages that are not listed may not be imported at all. */
 const packages: Readonly<Record<string, RegExp>> = {
   ...Object.fromEntries(
@@ -575,8 +572,7 @@ function judgeImport(path: string, { from, isType }: Import): readonly string[] 
   if (target.startsWith('workers/'))
     return isType ? [] : ['imports a worker otherwise than by type']
   if (/^(docs|examples)\//.test(target)) return []
-  if (isTest(target) && !isTest(path) && path !== preview)
-    return ['imports what is there for tests']
+  if (isTest(target) && !isTest(path)) return ['imports what is there for tests']
   return [...judgeLayer(path, target), ...judgeDoor(path, from)]
 }
 
@@ -614,7 +610,7 @@ function importingLab(files: readonly File[]): readonly string[] {
 function foldersInCircles(files: readonly File[]): readonly string[] {
   const imported = new Map<string, Set<string>>()
   for (const { path, text } of files) {
-    if (!path.startsWith('src/') || isTest(path) || path === preview) continue
+    if (!path.startsWith('src/') || isTest(path)) continue
     for (const { from } of imports(text)) {
       const siblings = from.startsWith('.') ? siblingFolders(path, join(dirname(path), from)) : null
       // The lab builds on the product, and the table of pages leads back to it.

@@ -12,7 +12,7 @@ import { pagePorts } from '../../runtime/cluster/page-ports'
 import { createClusterStore } from '../store/cluster-store'
 import { newHealth } from '../store/health'
 import { noLatencies, withLatency } from '../store/latencies'
-import { createStillCluster } from '../testing/still-cluster'
+import { continueWorld } from '../../runtime/cluster/testing/continue-world'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import { plainHeader } from '../../core/world/testing/header'
 import { createHttp, type Http } from './http'
@@ -238,7 +238,7 @@ describe('a command without success', () => {
       says: '503 Retry-After: 1 delete x is not confirmed – that server does not lead and knows no leader.',
     },
   ])('$says', async ({ result, says }) => {
-    const page = open({ ...createStillCluster(sampleWorld()), request: async () => result })
+    const page = open({ ...(await continueWorld(sampleWorld())), request: async () => result })
     await expectExchange(page, { ask: 'DELETE kv/x', says })
     for (const ask of ['GET kv/x', 'PUT kv/x']) {
       const { status } = await answerTo(page.http, {

@@ -7,7 +7,7 @@ import { openDebugger } from '../debug/open-debugger'
 import { serverId } from '../../core/raft/index'
 import { pagePorts } from '../../runtime/cluster/page-ports'
 import { createClusterStore } from '../store/cluster-store'
-import { createStillCluster } from '../testing/still-cluster'
+import { continueWorld } from '../../runtime/cluster/testing/continue-world'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import { plainHeader } from '../../core/world/testing/header'
 import { createRaftApi, type RaftApi } from './window-raft'
@@ -18,8 +18,8 @@ function openRaft(cluster: Cluster): RaftApi {
 }
 
 /** A page whose clients always get this result. */
-function answering(result: ClientResult): RaftApi {
-  return openRaft({ ...createStillCluster(sampleWorld()), request: async () => result })
+async function answering(result: ClientResult): Promise<RaftApi> {
+  return openRaft({ ...(await continueWorld(sampleWorld())), request: async () => result })
 }
 
 /** A page with a leader, whose time is paused. */
@@ -58,7 +58,8 @@ it('says who can win and what is safe at the moment that is shown', async () => 
 describe('a command', () => {
   it('resolves once it is done', async () => {
     const result = done({ type: 'ok', value: null })
-    await expect(answering(result).put('x', '1')).resolves.toEqual(result)
+    const raft = await answering(result)
+    await expect(raft.put('x', '1')).resolves.toEqual(result)
   })
 
   it.each<{ result: ClientResult; message: string; leader?: string }>([
@@ -94,7 +95,7 @@ describe('a command', () => {
     },
   ])('rejects and says why where it is not: $message', async (why) => {
     const { result, message, leader = null } = why
-    const raft = answering(result)
+    const raft = await answering(result)
     const error: unknown = await raft.cas('x', '1', '2').catch((reason: unknown) => reason)
     expect(error).toMatchObject({ name: 'CommandError', message, outcome: result, leader })
     await expect(raft.ask.cas('x', '1', '2')).resolves.toEqual(result)

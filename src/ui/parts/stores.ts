@@ -20,7 +20,7 @@ import { useFrameStore } from './use-frame-store'
 export interface Stores extends RunStores {
   readonly debugStore: DebugStore
 
-  /** Missing where there is only one run, as in a frame or a preview. */
+  /** Missing where there is only one run, as in a frame or the editor's preview. */
   readonly place?: Place | undefined
 }
 

@@ -37,7 +37,7 @@ export const sampleHeader: RunHeader = {
 }
 
 /**
- * A valid moment of a run, for tests and for showing the screen without a cluster. S1 leads term 3 and is cut
+ * A valid moment of a run. S1 leads term 3 and is cut
  * off from S3. S3 (9, t3) campaigns in term 4. S2 (11, t3) has refused it; S5 (11, t2) has not heard from it
  * yet; S4 is down. Two of S1's entries are committed, which only S1 knows.
  */

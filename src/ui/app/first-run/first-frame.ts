@@ -15,7 +15,7 @@ export function isGreeted({ hash, searchParams }: URL): boolean {
 /** A link is presented only once it is open, and a demo's address gets `present` by itself. */
 export function isOtherPage(parameters: URLSearchParams, page?: unknown): boolean {
   if (parameters.has('present') && page !== 'link') return true
-  return ['bench', 'embed', 'preview', 'server'].some((name) => parameters.has(name))
+  return ['bench', 'embed', 'server'].some((name) => parameters.has(name))
 }
 
 /**

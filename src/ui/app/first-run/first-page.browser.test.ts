@@ -7,7 +7,7 @@ import { defaultLinks } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
 import { sampleHeader, sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
-import { createStillCluster } from '../../../playground/testing/still-cluster'
+import { continueWorld } from '../../../runtime/cluster/testing/continue-world'
 import { App } from '../App'
 import '../../parts/base.css'
 import { StoresContext, openStores } from '../../parts/stores'
@@ -15,11 +15,11 @@ import '../../parts/tokens.css'
 
 let root: Root
 
-function render(world: World): void {
+async function render(world: World): Promise<void> {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
-  const stores = openStores(createStillCluster(world), {
+  const stores = openStores(await continueWorld(world), {
     route: { page: 'intro', isPresenting: false },
   })
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
@@ -53,7 +53,7 @@ it.each(screens)('on $screen the first page shows the whole ring and its button'
   const { width, height } = each
   await page.viewport(width, height)
   await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
-  render(newWorld({ ...sampleHeader, links: defaultLinks }))
+  await render(newWorld({ ...sampleHeader, links: defaultLinks }))
   await patiently(() => expect(boxesOf('button[data-server]')).toHaveLength(5))
   const discs = () => boxesOf('button[data-server]')
   await patiently(() => expect(Math.min(...discs().map((disc) => disc.width))).toBeGreaterThan(44))
@@ -81,7 +81,7 @@ it.each(screens)(
   async ({ width, height }) => {
     await page.viewport(width, height)
     await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
-    render(sampleWorld())
+    await render(sampleWorld())
     const servers = ['S1', 'S2', 'S3', 'S4', 'S5']
     const gap = (label: string, server: string) => {
       const [box] = boxesOf(`[data-label=${label}]`)

@@ -10,9 +10,9 @@ import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { followAddress } from '../../../playground/store/address'
 import type { ViewState } from '../../../playground/store/selection-store'
-import { createStillCluster } from '../../../playground/testing/still-cluster'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { continueWorld } from '../../../runtime/cluster/testing/continue-world'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
@@ -33,7 +33,7 @@ const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 interface AppOptions {
   /** Lines of the scenario language that run before the page is drawn. Without them, five new servers wait. */
   readonly scenario?: string
-  /** A world that never changes, instead of a simulated cluster. */
+  /** The world that the simulated cluster goes on from, at that world's speed. It replaces `header`. */
   readonly world?: World
   /** The servers, options and links of the simulated cluster. */
   readonly header?: RunHeader
@@ -62,7 +62,7 @@ export interface OpenedApp extends Stores {
 }
 
 /**
- * Draws the app at an address, over a simulated cluster whose time is paused. It is closed when the test ends. Without an
+ * Draws the app at an address, over a simulated cluster whose time stands still. It is closed when the test ends. Without an
  * address, the history entry stays as it is, as in a reload.
  */
 export async function openApp(
@@ -76,7 +76,7 @@ export async function openApp(
   setViewport(options.size ?? usual)
   if (address !== null) history.replaceState(null, '', `/${address}`)
   const requests: Request[] = []
-  const cluster = recording(clusterFor(options), requests)
+  const cluster = recording(await clusterFor(options), requests)
   const openBeside = () => recording(openPageCluster(), requests)
   const places = withOwnStores(() => simulatedPlaces(cluster, { ...options, openBeside }))
   const { sandbox } = places
@@ -148,8 +148,8 @@ function enabledControl(name: string | RegExp, inside?: HTMLElement): HTMLElemen
   return found
 }
 
-function clusterFor({ world, header }: AppOptions): Cluster {
-  if (world !== undefined) return createStillCluster(world)
+async function clusterFor({ world, header }: AppOptions): Promise<Cluster> {
+  if (world !== undefined) return continueWorld(world)
   return openSimulatedCluster(header ?? { ...scenarioHeader, servers: fiveServers })
 }
 

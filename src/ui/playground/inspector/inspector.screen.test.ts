@@ -47,7 +47,7 @@ function withLongLog(): World {
   return { ...sample, servers: { ...sample.servers, [slot.id]: { ...slot, disk, server: filled } } }
 }
 
-/** The inspector alone, as beside a view without menus, over a scenario's cluster or over a world that never changes. */
+/** The inspector alone, as beside a view without menus, over a scenario's cluster or over one that goes on from a world. */
 async function inspect(start: string | World, what: Selection | ((world: World) => Selection)) {
   const cluster = typeof start === 'string' ? { scenario: start } : { world: start }
   const app = await openApp('#/sandbox', { ...cluster, only: createElement(Inspector) })
@@ -90,7 +90,7 @@ describe('a server', () => {
       `"Crash, Freeze, Heartbeat, Put here, Make S2 leader, Remove, Take a snapshot, Demote"`,
     )
     expect(section('Disk')).toMatchInlineSnapshot(
-      `"Disk read from a simulated disk currentTerm 3 votedFor S1 snapshot none entry 1 term 1 no-op entry 2 term 1 put x=1 entry 3 term 1 put y=2 entry 4 term 1 put x=2 entry 5 term 2 no-op entry 6 term 2 put z=1 entry 7 term 2 put x=4 entry 8 term 2 put y=5 entry 9 term 3 no-op entry 10 term 3 put x=5 entry 11 term 3 put z=3 entry 12 term 3 put x=7"`,
+      `"Disk read from a simulated disk currentTerm 3 votedFor S1 snapshot none entry 1 term 1 no-op entry 2 term 1 put x=1 entry 3 term 1 put y=2 entry 4 term 1 put x=2 entry 5 term 2 no-op entry 6 term 2 put z=1 entry 7 term 2 put x=4 entry 8 term 2 put y=5 entry 9 term 3 no-op entry 10 term 3 put x=5 entry 11 term 3 put z=3 entry 12 term 3 put x=7 checksums 2 records, 372 bytes, all correct"`,
     )
     expect(section('Memory')).toMatchInlineSnapshot(
       `"Memory of a simulated server, without a worker role leader, heartbeat in 31 ms commitIndex 10 lastApplied 10 values x=5 y=5 z=1 S2 S3 S4 S5 nextIndex 12 10 11 9 matchIndex 10 9 10 0"`,
@@ -124,7 +124,7 @@ describe('a server', () => {
       `"Crash, Freeze, Time out, Put here, Make leader, Remove, Take a snapshot, Demote"`,
     )
     expect(section('Disk')).toMatchInlineSnapshot(
-      `"Disk read from a simulated disk currentTerm 3 votedFor none snapshot none entry 1 term 1 no-op entry 2 term 1 put x=1 entry 3 term 1 put y=2 entry 4 term 1 put x=2 entry 5 term 2 no-op entry 6 term 2 put z=1 entry 7 term 2 put x=4 entry 8 term 2 put y=5 entry 9 term 2 put z=4 entry 10 term 2 put x=9 entry 11 term 2 put y=6"`,
+      `"Disk read from a simulated disk currentTerm 3 votedFor none snapshot none entry 1 term 1 no-op entry 2 term 1 put x=1 entry 3 term 1 put y=2 entry 4 term 1 put x=2 entry 5 term 2 no-op entry 6 term 2 put z=1 entry 7 term 2 put x=4 entry 8 term 2 put y=5 entry 9 term 2 put z=4 entry 10 term 2 put x=9 entry 11 term 2 put y=6 checksums 2 records, 363 bytes, all correct"`,
     )
     expect(section('Memory')).toMatchInlineSnapshot(
       `"Memory of a simulated server, without a worker role follower of S1 commitIndex 8 lastApplied 8 values x=4 y=5 z=1 election timer 176 ms of 260 ms"`,

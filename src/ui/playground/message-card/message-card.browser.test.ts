@@ -6,7 +6,7 @@ import { page } from 'vitest/browser'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { setPresenting } from '../../../playground/store/navigate'
 import { select } from '../../../playground/store/selection-store'
-import { createStillCluster } from '../../../playground/testing/still-cluster'
+import { continueWorld } from '../../../runtime/cluster/testing/continue-world'
 import type { Request } from '../../../core/world/request'
 import { sampleMessages } from '../../../core/world/testing/sample-messages'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
@@ -21,13 +21,13 @@ const asked: Request[] = []
 
 beforeEach(async () => {
   await page.viewport(1280, 720)
-  const still = createStillCluster(sampleWorld())
+  const cluster = await continueWorld(sampleWorld())
   const request = (each: Request) => {
     asked.push(each)
-    return still.request(each)
+    return cluster.request(each)
   }
   root = createRoot(document.body.appendChild(document.createElement('div')))
-  stores = openStores({ ...still, request }, {})
+  stores = openStores({ ...cluster, request }, {})
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
 })
 

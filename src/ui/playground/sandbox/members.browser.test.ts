@@ -6,7 +6,7 @@ import { page } from 'vitest/browser'
 import { ruleNames } from '../../../core/raft/rule-table'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { sampleChange } from '../../../core/world/testing/sample-change'
-import { createStillCluster } from '../../../playground/testing/still-cluster'
+import { continueWorld } from '../../../runtime/cluster/testing/continue-world'
 import type { Request } from '../../../core/world/request'
 import { App } from '../../app/App'
 import '../../parts/base.css'
@@ -18,12 +18,12 @@ const asked: Request[] = []
 
 beforeEach(async () => {
   await page.viewport(1280, 720)
-  const still = createStillCluster(sampleChange())
+  const simulated = await continueWorld(sampleChange())
   const cluster = {
-    ...still,
+    ...simulated,
     request: (request: Request) => {
       asked.push(request)
-      return still.request(request)
+      return simulated.request(request)
     },
   }
   const element = document.createElement('div')

@@ -21,7 +21,7 @@ const forms = {
   disks: DisksDialog,
 }
 
-/** The tools and one of their forms, over a scenario's cluster or over a world that never changes. */
+/** The tools and one of their forms, over a scenario's cluster or over one that goes on from a world. */
 async function openTools(form: Form | null, start: string | World = ledByS3) {
   const dialogs: string[] = []
   const open = (name: string) => void dialogs.push(name)

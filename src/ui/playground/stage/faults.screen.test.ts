@@ -41,6 +41,8 @@ it('a fault that can only be ended in paused time pauses a running cluster for j
   const { cluster, requests } = await openApp('#/sandbox', { world, only: createElement('div') })
   const request = { type: 'setDisk', disk: 'auto' } as const
   await endFault(cluster, [request], true)
+  expect(requests.map(({ type }) => type)).toEqual(['pause', 'setDisk', 'play'])
+  await cluster.request({ type: 'pause' })
   await endFault(cluster, [request], false)
-  expect(requests.map(({ type }) => type)).toEqual(['pause', 'setDisk', 'play', 'setDisk'])
+  expect(requests.slice(3).map(({ type }) => type)).toEqual(['pause', 'setDisk'])
 })

@@ -2,6 +2,7 @@ import { fireEvent } from '@testing-library/dom'
 import { createElement, Fragment, type ReactNode } from 'react'
 import { describe, expect, it } from 'vitest'
 
+import { term } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
@@ -15,6 +16,9 @@ import {
   seesTexts,
   textsOf,
 } from '../../app/testing/read-page'
+import { StepContext } from '../../picture/layout/stage-context'
+import { sceneOf } from '../../picture/scene/scene'
+import { SceneProvider } from '../../picture/scene/SceneProvider'
 import { SlidePicture } from '../../picture/slide/SlidePicture'
 import {
   lessonSpec,
@@ -25,6 +29,8 @@ import {
 } from '../../picture/testing/pictures'
 import { HeroStage } from '../../picture/stage/world/HeroStage'
 import { PictureKey } from '../../picture/stage/world/PictureKey'
+import { Rows } from '../screen/Rows'
+import { Stage } from './Stage'
 
 const stage = inScene(createElement(Fragment, null, ringAndRows, createElement(PictureKey)))
 const slideOf = (picture: Parameters<typeof lessonSpec>[0], isRingAlone = false) =>
@@ -50,7 +56,12 @@ async function openStage(options: Parameters<typeof openApp>[1], only: ReactNode
 
 describe('the stage', () => {
   it('shows roles, terms, timers, links and messages', async () => {
-    await openStage({ world: sampleWorld() })
+    const world = sampleWorld()
+    const from = world.count
+    const subject = { type: 'election', term: term(3), candidacies: [], from } as const
+    const parts = [Stage, Rows, PictureKey].map((part) => createElement(part))
+    const marked = createElement(StepContext, { value: { from, before: null, subject } }, ...parts)
+    await openStage({}, createElement(SceneProvider, { value: sceneOf(world, []) }, marked))
     expect(rowsOf('button[data-server]', 'aria-label', 'data-role')).toMatchInlineSnapshot(`
       [
         "S1, leader, term 3, log ends at 12, commit 10 | leader",

@@ -15,7 +15,7 @@ import { SettingsDialog } from './SettingsDialog'
 
 const ledByS3 = 'cluster S1 S2 S3 S4 S5\ntimeout S3\nsettle\nput c1.a x=1 @S3\nsettle'
 
-/** The dialog at one tab, over a scenario's cluster, a world that never changes, or else a new cluster. */
+/** The dialog at one tab, over a scenario's cluster, one that goes on from a world, or else a new cluster. */
 async function open(settingsTab: SettingsTab, start?: string | World) {
   const only = createElement(SettingsDialog, { isOpen: true, onClose: () => {} })
   const app = await openApp('#/sandbox', { ...clusterOf(start), only })
