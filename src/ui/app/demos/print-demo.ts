@@ -1,7 +1,7 @@
 import { parseLesson } from '../../../deck/lesson'
 import type { Demo } from '../../../playground/demos/demos'
 import { textOfDemo } from '../../../playground/demos/demo-text'
-import { printLesson } from '../../course/lesson/Handout'
+import { printLesson } from '../../course/lesson/paper/Handout'
 
 /** Prints the picture and the sentence of each slide. With a title, a demo's file is a lesson. */
 export async function printDemo(demo: Demo): Promise<void> {

@@ -19,7 +19,7 @@ import {
   resumeDraft,
   scenarioStore,
 } from '../../../playground/store/scenario-store'
-import { PuzzleButtons } from '../lesson/Puzzle'
+import { PuzzleButtons } from '../lesson/puzzle/Puzzle'
 import { StepButtons } from '../lesson/StepButtons'
 import { lessonText } from '../../playground/sharing/lesson-text'
 import type { PositionStore } from '../../player/deck-player'

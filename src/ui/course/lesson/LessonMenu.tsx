@@ -65,6 +65,6 @@ export function LessonMenu({ name, lesson, onInspect }: LessonMenuProps) {
 }
 
 async function print(name: string, lesson: Lesson): Promise<void> {
-  if (practiceOf(name) === null) await (await import('./Handout')).printLesson(lesson)
-  else await (await import('./PracticeSheet')).printPractice(name)
+  if (practiceOf(name) === null) await (await import('./paper/Handout')).printLesson(lesson)
+  else await (await import('./paper/PracticeSheet')).printPractice(name)
 }

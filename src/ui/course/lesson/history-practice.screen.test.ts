@@ -10,7 +10,7 @@ import { initialClient } from '../../../linearizability/history'
 import { valueAfter } from '../../../linearizability/contradiction'
 import { historyAt } from '../../playground/scene/read-history'
 import { WholeHistory } from '../../picture/history/WholeHistory'
-import { slideScenes } from './slide-scenes'
+import { slideScenes } from './paper/slide-scenes'
 
 const seeds = Array.from({ length: Number(process.env['PRACTICE_SEEDS'] ?? 20) }, (_, i) => i + 1)
 

@@ -13,7 +13,7 @@ import { useLastLoaded } from '../../parts/use-async'
 import { projectOnDebugger } from '../../player/debugger-projector'
 import { createDeckPlayer, type DeckPlayer, type PositionStore } from '../../player/deck-player'
 import { usePlayerState } from '../../player/use-player'
-import { createPuzzleRun, type PuzzleRun } from './puzzle-run'
+import { createPuzzleRun, type PuzzleRun } from './puzzle/puzzle-run'
 import { selectionOf } from './targets'
 
 /** The player of a lesson's deck, with what the deck leaves out: the lesson's words, and the moves in a puzzle. */

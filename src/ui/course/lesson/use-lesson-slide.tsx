@@ -17,7 +17,7 @@ import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
 import { MethodRows } from './Method'
 import { ProgressBar } from './ProgressBar'
-import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
+import { GoalStatus, usePuzzle, type PuzzleState } from './puzzle/Puzzle'
 import { QuestionForm } from './QuestionForm'
 import { Interlude, StepCode, StepText } from './StepText'
 import { isMoving } from '../../player/deck-player'
@@ -25,7 +25,7 @@ import { keysOf, usePlayerState } from '../../player/use-player'
 import { useLook, type LessonPlayer } from './use-lesson-player'
 
 // Most lessons have no puzzle.
-const Board = lazy(async () => (await import('./Board')).Board)
+const Board = lazy(async () => (await import('./puzzle/Board')).Board)
 
 interface LessonSlide {
   readonly content: SlideContent

@@ -7,9 +7,9 @@ import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import { ReadingPage } from './ReadingPage'
 import { Source } from '../lesson/Glossary'
 import { useAsync } from '../../parts/use-async'
-import { StepPicture, StepWords } from '../lesson/Handout'
+import { StepPicture, StepWords } from '../lesson/paper/Handout'
 import styles from './WholeCourse.module.css'
-import { slideScenes, type SlideScenes } from '../lesson/slide-scenes'
+import { slideScenes, type SlideScenes } from '../lesson/paper/slide-scenes'
 import { GlossaryText, useCoursePrint } from './use-course-print'
 
 /** The handouts of all lessons as one page. All words are there for the browser's search; pictures only near the view. */

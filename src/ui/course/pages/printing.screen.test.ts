@@ -8,7 +8,7 @@ import { SceneProvider } from '../../picture/scene/SceneProvider'
 import { drawAside } from '../../picture/slide/aside'
 import { ElectionTiming } from '../../picture/timing/ElectionTiming'
 import { loadHistoryReader } from '../../playground/scene/scene-source'
-import { slideScenes } from '../lesson/slide-scenes'
+import { slideScenes } from '../lesson/paper/slide-scenes'
 
 it.each([
   {

@@ -9,8 +9,8 @@ import { useRequest } from '../../parts/use-request'
 import { preloadPictures } from '../../picture/slide/SlidePicture'
 import { drawAside, untilDrawn, type Aside } from '../../picture/slide/aside'
 import { loadHistoryReader } from '../../playground/scene/scene-source'
-import { stepsOnPaper } from '../lesson/Handout'
-import styles from '../lesson/Handout.module.css'
+import { stepsOnPaper } from '../lesson/paper/Handout'
+import styles from '../lesson/paper/Handout.module.css'
 
 interface CoursePrint {
   /** From 0 to 1 while the pictures are being drawn, and null otherwise. */

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { expect, it, onTestFinished } from 'vitest'
 
 import { parseLesson } from '../../../deck/lesson'
-import { slideScenes } from '../../course/lesson/slide-scenes'
+import { slideScenes } from '../../course/lesson/paper/slide-scenes'
 import { SceneProvider } from '../scene/SceneProvider'
 import '../../parts/tokens.css'
 import { SlidePicture } from './SlidePicture'

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { findStep, parseLesson } from '../../../deck/lesson'
-import { slideScenes } from '../../course/lesson/slide-scenes'
+import { slideScenes } from '../../course/lesson/paper/slide-scenes'
 import { sees, textOf } from '../../app/testing/open-app'
 import { find, textsOf } from '../../app/testing/read-page'
 import { SceneProvider } from '../scene/SceneProvider'

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest'
 
-import { lessonFiles, readLesson } from '../../../course/lesson/course'
-import { courseLesson } from '../../../course/lesson/course-text'
-import '../../parts/base.css'
-import '../../parts/tokens.css'
-import { overprintsIn } from '../../picture/testing/overprints'
+import { lessonFiles, readLesson } from '../../../../course/lesson/course'
+import { courseLesson } from '../../../../course/lesson/course-text'
+import '../../../parts/base.css'
+import '../../../parts/tokens.css'
+import { overprintsIn } from '../../../picture/testing/overprints'
 import { showHandout } from './Handout'
 
 /** Of an A4 page, in pixels. A part that can't be split leaves at most its own height empty on the page before. */

@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react'
 
-import { entriesOf, lastIndex } from '../../../core/raft/index'
-import { courseLesson } from '../../../course/lesson/course-text'
-import type { Lesson, LessonStep, Question } from '../../../deck/lesson'
-import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
-import { lessonLink } from '../../../route'
-import { logOf } from '../../../core/world/queries'
-import { diskOf } from '../../../core/world/disk-of'
-import type { World } from '../../../core/world/world'
-import { loadHistoryReader } from '../../playground/scene/scene-source'
-import { AnswerText, Reasons } from './QuestionReasons'
+import { entriesOf, lastIndex } from '../../../../core/raft/index'
+import { courseLesson } from '../../../../course/lesson/course-text'
+import type { Lesson, LessonStep, Question } from '../../../../deck/lesson'
+import { practiceName, practiceOf, practiceTitle } from '../../../../course/practice/practice'
+import { lessonLink } from '../../../../route'
+import { logOf } from '../../../../core/world/queries'
+import { diskOf } from '../../../../core/world/disk-of'
+import type { World } from '../../../../core/world/world'
+import { loadHistoryReader } from '../../../playground/scene/scene-source'
+import { AnswerText, Reasons } from '../QuestionReasons'
 import { slideScenes } from './slide-scenes'
-import { EntryCell } from '../../picture/logs/EntryCell'
-import { showAside } from '../../picture/slide/aside'
-import { TableHead } from '../../parts/TableHead'
-import { StepCode } from './StepText'
+import { EntryCell } from '../../../picture/logs/EntryCell'
+import { showAside } from '../../../picture/slide/aside'
+import { TableHead } from '../../../parts/TableHead'
+import { StepCode } from '../StepText'
 import styles from './PracticeSheet.module.css'
 
 const questionsPerSheet = 6
@@ -72,7 +72,7 @@ async function figureOf(lesson: Lesson, { parts }: LessonStep): Promise<ReactNod
   if (world === null) return null
   if (!parts.has('history')) return serverTable(world, parts)
   const [{ HistoryOnPaper }, { historyAt }] = await Promise.all([
-    import('../../picture/history/SlideHistory'),
+    import('../../../picture/history/SlideHistory'),
     loadHistoryReader(),
   ])
   const history = await historyAt(cluster, world)

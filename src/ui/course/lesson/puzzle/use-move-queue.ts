@@ -1,9 +1,9 @@
 import { useState } from 'react'
 
-import { createTaskQueue } from '../../../runtime/cluster/task-queue'
-import { useRequest } from '../../parts/use-request'
-import { MotionClock } from '../../player/motion-clock'
-import type { LessonPlayer } from './use-lesson-player'
+import { createTaskQueue } from '../../../../runtime/cluster/task-queue'
+import { useRequest } from '../../../parts/use-request'
+import { MotionClock } from '../../../player/motion-clock'
+import type { LessonPlayer } from '../use-lesson-player'
 
 /** A move calls `begin` right before each of its requests, and stops if the result is false. */
 export type QueuedMove = (begin: () => boolean, clock: MotionClock) => Promise<void>

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 
-import { historyOf } from '../../../linearizability/client-history'
-import { explainHistory } from '../../../linearizability/explain-history'
-import { readRecentHistory } from '../../../playground/debug/verdicts/recent-history'
-import { parseLesson } from '../../../deck/lesson'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { historyOf } from '../../../../linearizability/client-history'
+import { explainHistory } from '../../../../linearizability/explain-history'
+import { readRecentHistory } from '../../../../playground/debug/verdicts/recent-history'
+import { parseLesson } from '../../../../deck/lesson'
+import { shownBranch } from '../../../../playground/store/debug-store'
 import { slideScenes } from './slide-scenes'
 
 it('judges the history of a slide from the values that the lesson declares', async () => {

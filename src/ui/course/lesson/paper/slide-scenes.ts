@@ -1,19 +1,19 @@
-import { RequestError } from '../../../core/lib/request-error'
-import type { Deck } from '../../../deck/deck'
-import type { Lesson } from '../../../deck/lesson'
-import { makeDeck } from '../../../deck/make-deck'
-import type { Debugger } from '../../../playground/debug/debugger'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { createTaskQueue, loadOnce } from '../../../runtime/cluster/task-queue'
-import { emptyHeader } from '../../../runtime/scenario/run/first-world'
-import { openStores, type Stores } from '../../parts/stores'
-import type { Scene } from '../../picture/scene/scene'
-import { specOf } from '../../picture/slide/picture-spec'
-import { followsStory } from '../../picture/slide/SlidePicture'
-import { projectOnDebugger } from '../../player/debugger-projector'
-import type { Projector } from '../../player/show-slide'
-import { heldScene } from '../../playground/scene/scene-source'
-import { selectionOf } from './targets'
+import { RequestError } from '../../../../core/lib/request-error'
+import type { Deck } from '../../../../deck/deck'
+import type { Lesson } from '../../../../deck/lesson'
+import { makeDeck } from '../../../../deck/make-deck'
+import type { Debugger } from '../../../../playground/debug/debugger'
+import { openSimulatedCluster } from '../../../../runtime/cluster/simulated/simulated-cluster'
+import { createTaskQueue, loadOnce } from '../../../../runtime/cluster/task-queue'
+import { emptyHeader } from '../../../../runtime/scenario/run/first-world'
+import { openStores, type Stores } from '../../../parts/stores'
+import type { Scene } from '../../../picture/scene/scene'
+import { specOf } from '../../../picture/slide/picture-spec'
+import { followsStory } from '../../../picture/slide/SlidePicture'
+import { projectOnDebugger } from '../../../player/debugger-projector'
+import type { Projector } from '../../../player/show-slide'
+import { heldScene } from '../../../playground/scene/scene-source'
+import { selectionOf } from '../targets'
 
 /** The sentences of a slide, and its picture. */
 export interface SlideScene {
@@ -67,6 +67,6 @@ async function sceneAt(
 }
 
 async function storyStepIn(cluster: Debugger): Promise<Scene['story']> {
-  const { readStoryStep } = await import('../../playground/scene/read-story-step')
+  const { readStoryStep } = await import('../../../playground/scene/read-story-step')
   return readStoryStep(cluster, cluster.state(), 'step', 'substep')
 }

@@ -1,18 +1,18 @@
 import { useState } from 'react'
 
-import { count } from '../../../core/explain/words'
-import type { Goal } from '../../../deck/lesson'
-import { actionsIn, isBreakIt } from '../../../course/lesson/puzzle'
-import type { PlayedRun } from '../../../course/lesson/puzzle-moves'
-import { select } from '../../../playground/store/selection-store'
-import type { Overwrites } from '../../parts/picture-context'
-import { useOpenLesson, useStores, type Stores } from '../../parts/stores'
-import { MethodNotes } from './Method'
+import { count } from '../../../../core/explain/words'
+import type { Goal } from '../../../../deck/lesson'
+import { actionsIn, isBreakIt } from '../../../../course/lesson/puzzle'
+import type { PlayedRun } from '../../../../course/lesson/puzzle-moves'
+import { select } from '../../../../playground/store/selection-store'
+import type { Overwrites } from '../../../parts/picture-context'
+import { useOpenLesson, useStores, type Stores } from '../../../parts/stores'
+import { MethodNotes } from '../Method'
 import styles from './Puzzle.module.css'
-import type { LessonPlayer } from './use-lesson-player'
+import type { LessonPlayer } from '../use-lesson-player'
 import { pointShown } from './puzzle-run'
 import { useMoveQueue, type MoveQueue } from './use-move-queue'
-import { usePlayerState } from '../../player/use-player'
+import { usePlayerState } from '../../../player/use-player'
 import {
   boardProgress,
   keepUpTo,

@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import { RequestError } from '../../../core/lib/request-error'
-import type { Request } from '../../../core/world/request'
-import type { World } from '../../../core/world/world'
-import type { Debugger, Point } from '../../../playground/debug/debugger'
-import type { DebuggerProjector } from '../../player/debugger-projector'
-import type { DeckPlayer } from '../../player/deck-player'
+import { RequestError } from '../../../../core/lib/request-error'
+import type { Request } from '../../../../core/world/request'
+import type { World } from '../../../../core/world/world'
+import type { Debugger, Point } from '../../../../playground/debug/debugger'
+import type { DebuggerProjector } from '../../../player/debugger-projector'
+import type { DeckPlayer } from '../../../player/deck-player'
 
 interface PuzzleRunState {
   /** The picture that the puzzle begins with; null before it was shown. */

@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
-import { serverId } from '../../../core/raft/index'
-import { storageKeys } from '../../../runtime/storage/keys'
-import { openStored } from '../../../runtime/storage/stored'
-import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { spokenStore } from '../../../playground/store/spoken-store'
-import { solutionLink } from '../../../course/lesson/solution-link'
+import { serverId } from '../../../../core/raft/index'
+import { storageKeys } from '../../../../runtime/storage/keys'
+import { openStored } from '../../../../runtime/storage/stored'
+import { scenarioLink } from '../../../../playground/sharing/scenario-link'
+import { spokenStore } from '../../../../playground/store/spoken-store'
+import { solutionLink } from '../../../../course/lesson/solution-link'
 import {
   controls,
   openApp,
@@ -13,10 +13,10 @@ import {
   textOf,
   waitFor,
   type OpenedApp,
-} from '../../app/testing/open-app'
-import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-page'
-import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
-import { MotionClock } from '../../player/motion-clock'
+} from '../../../app/testing/open-app'
+import { all, arrivesAt, find, linksIn, textsOf } from '../../../app/testing/read-page'
+import { openSlides, questionForm, says, stepRow } from '../../../app/testing/slides'
+import { MotionClock } from '../../../player/motion-clock'
 
 const goal = () => textOf(find('[aria-label=Goal]'))
 const hasMade = (moves: number) =>
