@@ -13,7 +13,7 @@ it('is plain data', async () => {
 
 it('keeps a cue for a timer that runs out, and none for a line that moves nothing', async () => {
   const { slides } = await deckOf(
-    'cluster S1 S2\nsay "A."\nopt prevote=false\ntimeout S2\ncrash S1\nsay "B."',
+    'cluster S1 S2\nsay "A."\nopt prevote=true\ntimeout S2\ncrash S1\nsay "B."',
   )
   expect(slides[1]?.cues).toMatchObject([{ type: 'timeout', server: 'S2' }, { type: 'request' }])
 })

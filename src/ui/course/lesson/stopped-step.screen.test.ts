@@ -36,6 +36,14 @@ it('the 15 minutes go on where they were left, until they are finished', async (
   await leadsTo(/^Raft in 15 minutes/u, '#/learn/in-15-minutes')
 })
 
+it('a finished lesson begins again in the same tab', async () => {
+  const app = await openTab('#/learn/in-15-minutes/end')
+  await sees(/The end\./u)
+  location.replace('#/learn')
+  await app.press(/^Raft in 15 minutes/u)
+  await arrivesAt('#/learn/in-15-minutes')
+})
+
 it('a card and Continue lead to the step where a lesson was left', async () => {
   await visit('#/learn/one-server/2', /\d of \d/u)
   await openTab('#/learn')
