@@ -36,9 +36,10 @@ import { pageOf, untilReady, type Watched } from './watched'
 export interface Messages {
   /**
    * Delivers messages that are _in flight_: sent, but not yet delivered. All functions in this section choose such
-   * messages in the same way. `type` is a type of message, such as `'RequestVote'`, and chooses all messages of that
-   * type, or it is the `id` of one message in `state().messages`. `ends` is `{ from, to }`, and keeps only the
-   * messages with that sender, that receiver, or both. The call throws if no message matches.
+   * messages in the same way. As `type`, give either a type of message, such as `'RequestVote'`, to choose all
+   * messages of that type, or the `id` of one message in `state().messages`. `ends` is `{ from, to }`, and narrows
+   * the choice to the messages with that sender and that receiver. You may leave out either field. The call throws if
+   * no message matches.
    */
   deliver(type: MessageType, ends?: Ends): Promise<void>
   /** Makes the network lose the matching messages. */

@@ -38,7 +38,7 @@ export interface Faults {
   crash(who: Servers, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
   /**
    * Suspends the servers, like a computer that sleeps, until the fault is undone. They keep their memory, and
-   * messages to them wait until then.
+   * messages to them wait until they run again.
    */
   freeze(who: Servers): Promise<Fault>
   /**
@@ -47,9 +47,10 @@ export interface Faults {
    */
   isolate(...who: readonly Servers[]): Promise<Fault>
   /**
-   * Splits the network into groups, each a list of servers, by cutting the links between different groups. If you
-   * name only one group, it is cut off from all other servers. If you name several groups, a server that is in none
-   * of them keeps all its links.
+   * Splits the network into groups, each a list of servers, by cutting the links between different groups. Unlike
+   * `raft.partition`, it doesn't repair earlier cuts, and its `undo()` repairs only the links that this call has cut.
+   * If you name only one group, it is cut off from all other servers. If you name several groups, a server that is in
+   * none of them keeps all its links.
    */
   partition(...groups: readonly (readonly Who[])[]): Promise<Fault>
   /** Cuts network links in one direction: messages from the servers `from` no longer reach the servers `to`. */
@@ -57,7 +58,8 @@ export interface Faults {
   /**
    * Makes all network links unreliable or slow, including those of clients. `faults` has any of these fields:
    * `lossPercent` and `duplicatePercent`, the percentages of messages that are lost or that arrive twice, and
-   * `delayMinMs` and `delayMaxMs`, the shortest and the longest delay of a message.
+   * `delayMinMs` and `delayMaxMs`, the shortest and the longest delay of a message in milliseconds. A setting that
+   * you leave out keeps its current value.
    */
   network(faults: Partial<LinkRule>): Promise<Fault>
   /**

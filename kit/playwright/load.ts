@@ -21,8 +21,9 @@ export interface LoadOptions {
   readonly inFlight?: number
   /**
    * How many clients send the commands, from 1 to 9; 3 by default. Each client looks for the leader by itself. If
-   * there are several clients, the last one sends only reads. A client that writes leaves a deposed leader when its
-   * writes fail there, but this reader stays, and so can reveal that the old leader answers with stale values.
+   * there are several clients, the last one sends only reads. That client can reveal stale reads: it keeps asking a
+   * deposed leader for as long as that server answers, whereas the other clients move to the new leader when their
+   * writes fail.
    */
   readonly clients?: number
   /**

@@ -28,8 +28,9 @@ const matchers = {
    * Waits until there is a leader that a majority of the voting servers follows. `wanted` says which leader you
    * expect. It is one server (a `Who`), such as `'S1'`, or an object (a `LeaderWanted`) with any of these fields:
    * `server` must be the leader, `not` must not be the leader, and `after` is a term that the leader's term must
-   * exceed. While time is paused, the followers may not have heard of a new leader yet, so it is enough that the
-   * server is the leader of the highest term. In all matchers, `timeout` is the longest wait in milliseconds.
+   * exceed. While time is paused, the followers may not have heard of a new leader yet, so the matcher then needs no
+   * majority, and accepts the leader of the highest term. In all matchers, `timeout` is the longest wait in
+   * milliseconds.
    */
   async toHaveLeader(
     cluster: Cluster,
@@ -100,10 +101,10 @@ const matchers = {
   },
 
   /**
-   * Waits until the invariant with this name, such as `'Election Safety'`, is broken. It also passes if the
-   * invariant broke earlier in the test. A broken invariant normally fails the test, but once this matcher has
-   * passed, no broken invariant of this cluster does. `not.toBreak` checks, without waiting, that the invariant has
-   * held so far.
+   * Waits until the invariant with this name, such as `'Election Safety'`, is broken. It also passes if the invariant
+   * broke earlier in the test. A broken invariant normally fails the test, but once this matcher has passed, the test
+   * may break any invariant of this cluster without failing. `not.toBreak` checks, without waiting, that the
+   * invariant has held so far.
    */
   async toBreak(cluster: Cluster, invariant: Invariant | (string & {}), options: Waiting = {}) {
     checkName('invariant', invariant, Object.keys(scenarioNames))
@@ -126,7 +127,7 @@ const matchers = {
    * Checks that the cluster can commit now: the matcher sends a read that goes through the log, and passes if that
    * read is committed and answered. The read goes to the leader or, with `{ on: server }`, to that server only.
    * `not.toCommit` passes if the read is refused, or if no server has committed it by the time the client gives up.
-   * Both need time to run, and fail if it stays paused.
+   * With and without `.not`, the assertion fails if the cluster's time stays paused.
    */
   async toCommit(cluster: Cluster, options: Waiting & { readonly on?: Who } = {}) {
     checkOptions(options, ['on', 'timeout'])
@@ -144,8 +145,9 @@ const matchers = {
   /**
    * Checks that the clients' history is linearizable: a single store that executes one command at a time could have
    * given the same answers. The check covers every branch of the run, and also the commands from before a reload or
-   * from a page that was closed. It ignores reads with the mode `local`, which are allowed to be stale. This matcher
-   * judges the history so far, and doesn't wait or retry.
+   * from a page that was closed. It ignores reads with the mode `local`, so a stale local read doesn't fail this
+   * matcher, although the playground's page reports that read as a wrong answer. This matcher judges the history so
+   * far, and doesn't wait or retry.
    */
   async toBeLinearizable(cluster: Cluster) {
     return resultOf(this, 'toBeLinearizable', await judgeHistory(cluster), 'holds')

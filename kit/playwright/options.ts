@@ -14,10 +14,10 @@ export interface ClusterOptions {
    */
   readonly simulated?: boolean
   /**
-   * A whole number from 1 that decides all random choices, such as the election timeouts. With the same seed, a
-   * simulated cluster has the same run each time. If you give none, it gets a random seed. Real workers repeat a run
+   * A whole number, at least 1, that decides all random choices, such as the election timeouts. With the same seed, a
+   * simulated cluster has the same run each time. Without this option, the seed is random. Real workers repeat a run
    * only while time is paused and the test causes each event itself, for example with `cluster.step()`. So with a
-   * seed, real workers begin with time paused, and once you let time run, their runs differ.
+   * seed, real workers begin with time paused. Once you let time run, their runs differ despite the seed.
    */
   readonly seed?: number
   /**
@@ -34,9 +34,10 @@ export interface ClusterOptions {
   readonly speed?: number
   /**
    * Chooses variants of Raft, such as `{ preVote: false }`. It takes the same names as `cluster.setOptions`. For the
-   * options that you leave out, a test that begins with a `run` has that run's values. Any other cluster has leader
-   * stickiness (`sticky`: a server ignores candidates while it hears from a leader). Unless its `speed` is 0, it
-   * also has `preVote` and `checkQuorum`, as Raft usually has in production.
+   * options that you leave out, a test that begins with a `run` has that run's values. A test without a `run` has
+   * [the defaults of a new cluster](options-and-rules.md#options), except that `sticky` is on (a server ignores
+   * candidates while it hears from a leader). Unless `speed` is 0, `preVote` and `checkQuorum` are on too, as they
+   * usually are in production.
    */
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
   /**

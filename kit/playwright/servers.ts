@@ -24,7 +24,7 @@ export interface ServerFinder {
    */
   state(): Promise<RaftState>
   /**
-   * Waits until there is a leader that a majority of the servers follows, and gives that leader's state. With
+   * Waits until there is a leader that a majority of the voting servers follows, and gives that leader's state. With
    * `after`, it waits for a leader whose term is higher than `after`.
    */
   leader(options?: { readonly after?: number }): Promise<ServerState>

@@ -16,17 +16,17 @@ type Field<Type extends Asked['type'], Name extends string> =
 export interface Commands<Answer, Server = string> {
   /**
    * Sets the key's value. The answer is the value that the key had before, or null if it had none. In this and the
-   * other commands, `server` is the only server to ask, such as `'S2'`, and without it the client finds the leader.
-   * The Playwright kit also takes `'leader'` or `'follower'` there, and calls this type `Who`. The kit's commands
-   * resolve with the answer itself, and those of `window.raft` with an object that has the answer in `reply.value`.
+   * other commands, `server` is the only server to ask, such as `'S2'`, and without it the client finds the leader. A
+   * command of `cluster`, in a Playwright test, also takes `'leader'` or `'follower'` as `server`, and resolves with
+   * the answer itself. A command of `window.raft` resolves with an object that has the answer in `reply.value`.
    */
   put(key: string, value: string, server?: Server): Promise<Answer>
   /**
    * Reads the key. The answer is its value, or null if it has none. `mode` says how the read is served: with
-   * `readIndex`, the leader first confirms with a majority that it still leads; with `log`, the read goes through
-   * the log like a write; with `lease`, the leader relies on a recent confirmation by a majority; and with `local`,
-   * the server answers from its own values, which may be stale. Without `mode`, the cluster's option `reads` chooses
-   * one of these.
+   * `readIndex`, the leader first confirms with a majority that it still leads; with `log`, the read goes through the
+   * log like a write; with `lease`, the leader skips that confirmation if a majority has answered it recently; and
+   * with `local`, the server answers from its own values, which may be stale. Without `mode`, the cluster's option
+   * `reads` chooses one of these.
    */
   get(key: string, server?: Server, mode?: Field<'get', 'mode'>): Promise<Answer>
   /**
@@ -61,7 +61,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    * client's commands, with which they recognize a retry and don't execute it twice. The servers keep only the
    * `limit` most recently used sessions, by default 512. You don't need this call before `put` and the other
    * commands, whose client opens its own session. Here and in the other actions, you give a server by its name, such
-   * as `'S1'`. The Playwright kit also takes `'leader'` or `'follower'`, and calls this type `Who`.
+   * as `'S1'`. The actions of `cluster`, in a Playwright test, also take `'leader'` or `'follower'`.
    */
   register(client: string, server: Server, limit?: number): Promise<Answer>
   /**
@@ -69,14 +69,15 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    * type: 'erase' }` empties it, `{ type: 'loseVote' }` removes the saved vote, `{ type: 'tearLast' }` leaves only
    * half of the last stored record, `{ type: 'loseEntries', count }` removes the last `count` log entries, and `{
    * type: 'flipBit', record, bit }` flips the bit with the number `bit` in the stored record with the number
-   * `record`. `{ type: 'several', faults }` applies a list of these.
+   * `record`. A _record_ holds the term and vote, a snapshot, or some log entries, and the records are numbered from
+   * 0 in that order. `{ type: 'several', faults }` applies each fault in the list `faults`.
    */
   crash(server: Server, fault?: Field<'crash', 'fault'>): Promise<Answer>
   /** Starts a crashed server again, with the term, the vote, the snapshot and the log that are on its disk. */
   restart(server: Server): Promise<Answer>
   /**
    * Suspends the server, like a computer that sleeps, until you call `thaw`. The server keeps its memory, and
-   * messages to it wait until then.
+   * messages to it wait until it runs again.
    */
   freeze(server: Server): Promise<Answer>
   /** Lets a server that `freeze` has suspended run again. */
@@ -99,11 +100,12 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
   partition(...groups: readonly (readonly Server[])[]): Promise<Answer>
   /**
    * Makes network links slow or unreliable. `which` chooses the links: `{ type: 'servers' }` for those between
-   * servers, `{ type: 'clients' }` for those between clients and servers, or `{ type: 'one', from, to }` for a
-   * single link. The parameter `rule` has their settings, `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent
-   * }`: the shortest and the longest delay of a message in milliseconds of world time, and the percentages of
-   * messages that are lost or that arrive twice. With `null` as `rule`, a single link loses its own settings and
-   * behaves like the other links again, and the links of `servers` or `clients` get the settings of a new cluster.
+   * servers, `{ type: 'clients' }` for those between clients and servers, or `{ type: 'one', from, to }` for a single
+   * link. The parameter `rule` has their settings, `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`: the
+   * shortest and the longest delay of a message in milliseconds of world time, and the percentages of messages that
+   * are lost or that arrive twice. With `null` as `rule`, a single link loses its own settings and behaves like the
+   * other links again, and the links of `servers` or `clients` get the default settings: a delay of 10 to 20 ms, and
+   * no lost or duplicated messages.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
   /** Pauses world time. Until `play()`, no timer fires and no message arrives by itself. */
@@ -153,9 +155,10 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
     server?: Server,
   ): Promise<Answer>
   /**
-   * Makes each of `servers` believe at once that the cluster began with `voters` as its voters, as if an operator
-   * had edited their settings. A later change of members in a server's log still counts. This is unsafe: the change doesn't go through the log, so servers can then disagree
-   * about what a majority is.
+   * Makes each of `servers` believe at once that the cluster began with `voters` as its voters, as if an operator had
+   * edited their settings. If a server's log has an entry that changes the members, that entry still overrides
+   * `voters`. This is unsafe: the change doesn't go through the log, so servers can then disagree about what a
+   * majority is.
    */
   setConfiguration(servers: readonly Server[], voters: readonly Server[]): Promise<Answer>
   /** Makes the server take a snapshot of its key-value store now, and compact its log. */
@@ -182,10 +185,11 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
   /**
-   * Makes the network lose the next message to this server. So that the loss hits something that matters, such as
-   * your next write, these routine messages are let through: heartbeats, replies to AppendEntries, and AppendEntries
-   * with only a new leader's empty entry (a no-op), entries that open client sessions, or entries that the server
-   * already has. `dropNext(server, false)` cancels a loss that has not happened yet, and so does a call of `drop`.
+   * Makes the network lose the next message to this server. Routine messages are let through, so that the loss hits
+   * something that matters, such as your next write. Heartbeats and replies to AppendEntries are routine. So is an
+   * AppendEntries that carries only a new leader's empty entry (a no-op), entries that open client sessions, or
+   * entries that the server already has. `isOn` is true by default, and `dropNext(server, false)` cancels a loss that
+   * has not happened yet. Dropping a message to this server with `drop` cancels that loss too.
    */
   dropNext(server: Server, isOn?: boolean): Promise<Answer>
   /**
@@ -220,8 +224,8 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    */
   wake(client: string): Promise<Answer>
   /**
-   * Moves world time forward by `ms` milliseconds. Timers that run out meanwhile don't fire by themselves: `step` or
-   * `timeout` fires them. Only while time is paused.
+   * Moves world time forward by `ms` milliseconds. Timers that run out meanwhile don't fire by themselves. To fire
+   * them, call `step` or `timeout`. Only while time is paused.
    */
   advance(ms: number): Promise<Answer>
   /**

@@ -63,8 +63,10 @@ export interface ServerState {
   /** The index of the last log entry that the server has applied to its key-value store. */
   readonly lastApplied: number
   /**
-   * The server's log entries, each with its `index`, `term`, `type` and `command`. Entries that the server has
-   * discarded after a snapshot are not in the list.
+   * The server's log entries, each with its `index`, `term`, `type` and `command`. `type` is `command`,
+   * `configuration`, `noop` (a new leader's empty entry) or `bare` (an entry with only a term, as on a board).
+   * `command` is null unless the type is `command`. Entries that the server has discarded after a snapshot are not in
+   * the list.
    */
   readonly log: readonly LogEntryState[]
   /** The index of the server's last log entry, even if a snapshot has replaced that entry. */

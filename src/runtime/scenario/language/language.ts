@@ -50,8 +50,12 @@ export function languageDocument(): string {
     ...language.flatMap(sectionText),
   ]
     .join('\n\n')
+    .replace(rulesPage, '[Options and rules](options-and-rules.md)')
     .concat('\n')
 }
+
+/** The document has a link in its place. The page's help can't show one. */
+const rulesPage = '“Options and rules”'
 
 /** The column of comments in a block of examples, if the lines leave room. */
 const commentColumn = 36
@@ -72,7 +76,7 @@ function sectionText({ title, says, lines, words }: LanguageSection): readonly s
 const beginning: LanguageSection = {
   title: 'The initial state',
   says: [
-    'A scenario begins by naming its servers with `cluster` and `spare`. A `node` line then gives one server its initial state. A server without a `node` line starts with an empty log, in term 0.',
+    'A scenario begins by naming its servers with `cluster` and `spare`. A `node` line then gives one server its initial state. Unless that line says otherwise, the server is a running follower with no vote, no snapshot and `commit=0`. A server without a `node` line starts with an empty log, in term 0.',
     'If a `node` line has a `log`, a `vote` or `role=leader`, but no `term`, its server gets the highest term that appears in any `node` line.',
     'The line `ready` ends the description of the initial state. Each server then applies its entries up to the index given as `commit`. If a server has `role=leader`, it already knows how far the logs of the others match its own, and the followers in its term behave as if they had just received a heartbeat from it. Without `node` lines, `ready` can be left out.',
     'A log is written as the terms of its entries: `log=1,1,2` has two entries of term 1 and one of term 2. To give an entry a command, write `2:x~3`, which is an entry of term 2 that sets the key x to 3. An entry without a command is drawn with only its term, as in the paper’s figures. Two such entries on different servers count as the same entry if their index and term are equal.',
@@ -102,7 +106,7 @@ const beginning: LanguageSection = {
 const time: LanguageSection = {
   title: 'Timers and time',
   says: [
-    'A `run` line lets the servers run by themselves for the given time: timers fire and messages arrive when they are due. Only writes to a disk still wait for a `complete` line, if you have set `opt disk=hand`. Timeouts and delays are drawn from the number in the `seed` line, so the same seed always gives the same run.',
+    'A `run` line lets the servers run by themselves for the given time: timers fire and messages arrive when they are due. If you have set `opt disk=hand`, writes to a disk wait for a `complete` line even then. Timeouts and delays are drawn from the number in the `seed` line, so the same seed always gives the same run.',
   ],
   lines: [
     { line: 'hb S1', does: 'the leader sends AppendEntries to all' },
@@ -143,7 +147,7 @@ const clients: LanguageSection = {
   says: [
     'A line such as `put c1.a x=4 @S2` sends a client’s request to the server after the `@`. The word after the keyword, here `c1.a`, is a name that you choose for the request, so that an `expect` line can check its result. The part before the dot, `c1`, names the client. If the name has no dot, the whole name is also the client’s name.',
     'Each client numbers its requests 1, 2, 3 and so on, and the servers recognise a retry by this serial number. To send a retry, repeat the request with `seq=` and the number of the original.',
-    'The servers remember a client’s serial numbers and results in a session. A client has a session from the start, unless the first line that names the client is a `register` line, which then opens the session. The servers keep only the 512 most recently used sessions, or as many as `limit=` says in a `register` line. A client without a session gets the result `fail:expired` until it registers again.',
+    'The servers remember a client’s serial numbers and results in a session. A client has a session from the start, unless the first line that names the client is a `register` line, which then opens the session. When a `register` line opens a session, the servers close the least recently used sessions until at most 512 are left, or as many as that line’s `limit=` says. A client without a session gets the result `fail:expired` until it registers again.',
     'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. In place of a value, `nil` says that the key has no value, as in `cas D x=nil 7 @S2`.',
   ],
   lines: [
@@ -199,7 +203,7 @@ const aroundServers: LanguageSection = {
 const members: LanguageSection = {
   title: 'Leadership and members',
   says: [
-    'A leader refuses a membership change until it has committed both the previous change and an entry of its own term. The lines `conf` and `joint` ask the server that they name first to make the listed servers the voters. The lines `add`, `promote`, `demote` and `remove` name only the server whose membership changes, and send the request to the leader of the latest term. A learner is a server that gets the log but doesn’t vote.',
+    'A leader refuses a membership change until it has committed both the previous change and an entry of its own term. The lines `conf` and `joint` name a server and then a list of servers, and ask that server to make the list the new voters. The lines `add`, `promote`, `demote` and `remove` name only the server whose membership changes, and send the request to the leader of the latest term. A learner is a server that gets the log but doesn’t vote.',
   ],
   lines: [
     { line: 'put c2.a y=1 @S1', does: 'an entry of its own term' },
@@ -236,12 +240,12 @@ const members: LanguageSection = {
 const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
-    'A lesson is a series of steps, each with a text and a picture of the cluster. Each `say` line gives the text of one step, whose picture plays the lines between the previous `say` line and this one. In the text, `{S1.term}` is replaced by the term that S1 has after those lines. The braces can hold any key that an `expect` line can check.',
+    'A lesson is a series of steps, each with a text and a picture of the cluster. Each `say` line gives the text of one step. The step’s picture plays the lines between the previous `say` line and the step’s own. In the text, `{S1.term}` is replaced by the term that S1 has after those lines. The braces can hold any key that an `expect` line can check.',
     'A step has at most one question: `ask` has the learner choose one answer, `pick` mark all right answers, and `order` put the answers in order. The answers follow the question as `right` and `wrong` lines, and `ask` and `order` need at least one `right` line. The learner sees the answers shuffled, unless they differ only in a number, such as “2 servers” and “3 servers”. An answer is a text, a log, or something to click in the picture: a server, a link, an entry or a message in flight.',
     'Write the lines `step`, `look`, `show`, `hide` and `label` after the `say` line of the step that they are about. `step` gives the step a name for links, and `look` says which server, link, entry or message the step is about. `show` and `hide` switch parts of the picture on and off. They may also stand before the first `say` line, and then apply from the start of the lesson.',
     'A `label` line marks links in the picture as losing, duplicating or delaying messages. `label servers` marks all links between servers, `label clients` the links to clients, and `label S1>S2` one direction of one link. Only the picture changes: to really lose or duplicate messages, add `drop` and `dup` lines. To remove the marks, repeat the line without `loss`, `dup` and `delay`.',
     'A `suppose` line illustrates the paper’s argument (Figure 9) that a new leader has every committed entry. You name a server that is supposed to become leader, the servers that vote for it, and an entry. The picture shows two groups: those voters, and the servers that store the entry. If the picture shows the logs, it also compares the supposed leader’s log with that of a server that is in both groups. The playground doesn’t check whether that leader could really be elected.',
-    'The picture is made of the parts that are listed at the end of this section. A lesson that has no `show`, `hide`, `step`, `skip` or `pick` line gets some parts automatically. It gets `tally` if it has several servers, and `indexes` if a text mentions nextIndex or matchIndex. It gets `history` if clients read or retry in a cluster of up to three servers, unless it is a puzzle. Without `history`, it gets `futures` if a text mentions “random futures” and its first step looks at an entry. As soon as you add one of those five kinds of line, none of these four parts is added automatically, so name the ones that you want in a `show` line.',
+    'The picture is made of the parts that are listed at the end of this section. A lesson that has no `show`, `hide`, `step`, `skip` or `pick` line gets some parts automatically. It gets `tally` if it has several servers, and `indexes` if a text mentions nextIndex or matchIndex. It gets `history` if clients read or retry in a cluster of up to three servers, unless it is a puzzle. Without `history`, it gets `futures` if a text mentions “random futures” and its first step looks at an entry. As soon as a lesson has a `show`, `hide`, `step`, `skip` or `pick` line, it gets none of these four parts automatically, so name the parts that you want in a `show` line.',
     `These parts of the picture are drawn unless you hide them: ${list([...usualParts])}. Every other part is drawn only after a \`show\` line names it.`,
   ],
   lines: [
@@ -297,7 +301,7 @@ const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
     'A lesson with a `goal` line is a puzzle. The learner starts from the cluster as it is at the first `say` line, and chooses what happens next. The lines after that `say` line are your solution. The text of the last `say` line is shown when the learner reaches the goal.',
-    'The goal is a condition on the cluster, such as `S2.role == leader`. The goal can also be to break one of the five properties in the paper’s Figure 3, as in `violated(ElectionSafety)`. The goal must be true at the end of your solution and not earlier; otherwise the command `raft-playground run` fails on the file.',
+    'The goal is a condition on the cluster, such as `S2.role == leader`. The goal can also be to break one of the five properties in the paper’s Figure 3, as in `violated(ElectionSafety)`. The command `raft-playground run` fails on the file unless the goal is true at the end of your solution, and not earlier.',
     '`par` says how many moves your solution takes, and `moves` limits how many the learner may make. A timeout, a crash, a restart, a client’s command or cutting a link is one move. Delivering any number of messages in a row is also one move, and so is dropping any number in a row.',
   ],
   lines: [
@@ -333,7 +337,7 @@ const recordings: LanguageSection = {
     'A line such as `event 5` puts the cluster into the state after event 5 of the recorded run, with that run’s servers, options and clients. In a lesson, the step with that line plays all events since the previous `event` line. List the recorded run’s servers in the scenario’s `cluster` and `spare` lines too, because `look` and `expect` lines accept only servers that are listed there.',
     'After an `event` line, you can go on with ordinary lines, such as `crash S1`. They act on the state after that event, with time paused. If such a line sends a request from a client that the recorded run doesn’t have, open a session for that client with a `register` line first. The next `event` line discards your changes and returns to the recording.',
     'You can paste several lessons with recordings into one file. Their order then tells which `event` lines belong to which recording: either put every recording below its own `event` lines, or put every recording above them. A further `cluster` line begins another lesson with its own servers. If one lesson uses several recordings, the `event` lines of each recording must be in ascending order, because a lower number could belong to another recording.',
-    'If it is unclear which recording an `event` line belongs to, or no `event` line uses one of the recordings, the lesson editor and the command `raft-playground run` report an error. If all `event` lines of such a lesson use the same recording, a link to the lesson still opens, and shows a notice.',
+    'The lesson editor and the command `raft-playground run` report an error if it is unclear which recording an `event` line belongs to. They also report an error if a lesson has `event` lines and a leftover recording, to which none of those lines belongs. Despite these errors, a link to the lesson still opens, with a notice, if all its `event` lines belong to the same recording.',
     'A lesson still works after a mail program has wrapped or quoted its lines. Line breaks are ignored inside a recording and inside a text in straight quotation marks, and a `>` at the beginning of a line is ignored too.',
   ],
   lines: [
@@ -381,7 +385,7 @@ export const options: LanguageSection = {
   says: [
     'An `opt` line sets options, as in `opt noop=true backtrack=fast`. The list at the end of this section explains the common options, each with its default in parentheses. Several of these defaults differ from those of a new cluster in the sandbox. Four names in the list, `commitRule`, `sessions`, `singleFix` and `truncateAlways`, stand for rules that Raft needs, so changing them can make Raft unsafe.',
     `An \`opt\` line can also set the other options of the sandbox’s settings: ${list(otherOptions)}. Unless you set them, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, the on/off options among these are off, sizes have no limit, and servers take no snapshots by themselves. Write times in milliseconds. In place of an option’s name, you can write the label that the option has in the settings: \`opt Check quorum=on\`.`,
-    `Each rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. The rules are ${list(Object.keys(allRules))}.`,
+    `Each rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. All rules are on by default, and the manual’s page ${rulesPage} explains each of them. The rules are ${list(Object.keys(allRules))}.`,
   ],
   lines: [],
   words: wordsOf(describedOptions).map(withDefault),
@@ -410,9 +414,10 @@ export const expectations: LanguageSection = {
   title: 'Expectations',
   says: [
     'An `expect` line has one or more checks of the form `KEY=VALUE`, such as `S1.term=2`. In place of `=`, write `!=` to accept any other value, or `<`, `<=`, `>` or `>=` to compare numbers. The value `-` means none, as in `S1.vote=-`. A list is compared as a whole. So if S1 and S2 both lead, `leader` is the list `S1,S2`, and `leader!=S1` holds.',
-    'A check fails, even with `!=`, if there is no value to compare. For example, a crashed server has no key-value store, so every check of `S1.kv.x` fails while S1 is down. The term, vote, log and snapshot of a crashed server can still be checked: they are read from its disk, including any damage that the `crash` line did. To check that a value doesn’t exist, compare it with `-`: `S2.next.S1=-` holds if S2 keeps no nextIndex for S1, as when S2 is a follower.',
-    `The key \`violation\` lists which invariants of the paper’s Figure 3 have been broken: ${list(invariantNames)}. The key \`broken\` does the same for the playground’s other invariants: ${list(otherCheckerNames)}.`,
-    `The result of a failed request is \`fail:\` and one of these reasons: ${list(failureReasons)}.`,
+    'A crashed server has no key-value store, commit index or other state in memory, so checks of these fail, even with `!=`. For example, `S1.kv.x=nil`, which you can also write as `S1.kv.x=-`, holds if S1 is running and has no value for x, but fails while S1 is down. The term, vote, log and snapshot of a crashed server are read from its disk, including any damage that the `crash` line did. Only after `crash S1 tear` do checks of these fail too, until S1 restarts.',
+    'For the keys `next`, `match`, `pr`, `infl`, `lease` and `timeout`, and for a server’s `leader`, `=-` holds whenever the server has no such value, even if it is down. For example, `S2.next.S1=-` holds if S2 is a follower. Every other check of a value that doesn’t exist fails.',
+    `The key \`violation\` lists which invariants of the paper’s Figure 3 have been broken: ${list(invariantNames)}. The key \`broken\` does the same for the playground’s other invariants: ${list(otherCheckerNames)}. \`VoteOnce\` is the safety rule that the screen calls Terms and Votes. The tenth safety rule, Monotonic Indexes, has no name of its own here, and is listed as \`StateMachineSafety\`.`,
+    `The result of a failed request is \`fail:\` and one of these reasons: ${list(failureReasons)}. \`mismatch\` means that a \`cas\` found another value than it expected, \`forgotten\` that the servers no longer have the result of a retried request, and \`expired\` that the client has no session.`,
     'The list after the example has every key, each with a sample value. In the keys that begin with a server’s name, “it” is that server. The names after “also” are other spellings: `S1.state` is the same as `S1.role`.',
   ],
   lines: [
@@ -443,7 +448,7 @@ const details: LanguageSection = {
 const spellings: LanguageSection = {
   title: 'Other ways to write it',
   says: [
-    'Upper and lower case differ only in the keys and values of the store, in quoted texts, and in the names that you give to requests and marks. The lines of backticks around a Markdown code block are ignored, and so are invisible characters, so you can paste a scenario from a web page or a chat.',
+    'Upper and lower case matter only in the keys and values of the store, in quoted texts, and in the names that you give to requests and marks. The lines of backticks around a Markdown code block are ignored, and so are invisible characters, so you can paste a scenario from a web page or a chat.',
     'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks.',
     `Each of these words can replace the keyword in parentheses: ${Object.entries(keywordAliases)
       .map(([alias, keyword]) => `\`${alias}\` (${keyword})`)
@@ -498,7 +503,7 @@ export const language: readonly LanguageSection[] = [
     title: 'Mistakes',
     says: [
       'The syntax of the whole file is checked before its first line runs. Each mistake is reported with its line and column. The lesson editor also plays all steps of a lesson, and lists the lines that fail when they run.',
-      'If a line can’t be carried out, such as a `deliver` line that matches no message, the scenario stops there and reports the reason. Three cases don’t stop it. A leader may refuse a membership change, which you can check with `expect conf=`. A `hold` line may match no message. And a line that fires a timer does nothing if the server is down or has no such timer, as with `hb` for a follower.',
+      'If a line can’t be carried out, such as a `deliver` line that matches no message, the scenario stops there and reports the reason. In three cases, the scenario continues instead: if a leader refuses a membership change, which you can check with `expect conf=`; if a `hold` line matches no message; and if a line fires a timer of a server that is down or has no such timer, as with `hb` for a follower.',
       'A file has at most 256 KiB and 5,000 lines, and a line has at most 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],
     lines: [],
