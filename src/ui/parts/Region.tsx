@@ -75,7 +75,7 @@ export class Region extends Component<RegionProps, RegionState> {
 export function whyNotLoaded(): string {
   return navigator.onLine
     ? 'The network may be down, or the site has a new version.'
-    : 'You are offline. The lab and the editors work offline only after you have opened them once with a network.'
+    : 'You are offline, and this part has not been downloaded yet. Open it once with a network.'
 }
 
 /** A part of the page could not be loaded. */

@@ -55,7 +55,9 @@ it('a part that could not be loaded is loaded again by Try again', async () => {
   const onLine = vi.spyOn(navigator, 'onLine', 'get').mockReturnValue(false)
   onTestFinished(() => onLine.mockRestore())
   await press('Try again')
-  await waitFor(() => expect(attributesOf('p', 'title')[0]).toMatch(/^You are offline\. The lab/u))
+  await waitFor(() =>
+    expect(attributesOf('p', 'title')[0]).toMatch(/^You are offline, and this part/u),
+  )
   isOnline = true
   await press('Try again')
   await seesTexts('body', ['three entries'])

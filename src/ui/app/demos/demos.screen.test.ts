@@ -40,7 +40,7 @@ describe('a demo', () => {
 
   it.each([
     ['its whole run', '#/demo/lost-message?panel=story'],
-    ['a frame', '?embed#/demo/lost-message'],
+    ['a frame', '?embed#/demo/lost-message?panel=story'],
   ])('in %s reaches the answer that ends a repair by Next', async (place, address) => {
     const only = createElement(Embed, embedOptions(new URL(address, location.origin)))
     const app = await openSlides(address, place === 'a frame' ? { only, isFrame: true } : {})

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 
+import { shownBranch } from '../../../playground/store/debug-store'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import { StepSlider } from '../../controls/time/StepSlider'
 import { useStores } from '../../parts/stores'
@@ -26,19 +27,26 @@ interface DemoPanelProps {
 }
 
 function DemoPanel({ opened, options }: DemoPanelProps) {
-  const { viewStore } = useStores()
+  const { cluster, viewStore } = useStores()
   const position = useMemo(() => demoPosition(viewStore, opened), [viewStore, opened])
-  const { player, keys, spec, step, sentence, isSlide } = useDemoSlide(opened, position)
+  const { player, keys, spec, step, isSlide, ...slide } = useDemoSlide(opened, position)
   const { index, phase, isAuto } = usePlayerState(player)
   const { length } = player.deck.slides
   const isLast = index === length - 1
-  const commands = useRunCommands()
+  const { ofEvent, ...commands } = useRunCommands()
+  const sentence = (isSlide ? null : ofEvent) ?? slide.sentence
   useSpokenSentence(sentence, { isRunning: false, skipsFirst: true })
+  async function goTo(event: number): Promise<void> {
+    await player.stop()
+    // Another ending shares its earlier events with the first one, whose slides tell them.
+    const isShared = event <= shownBranch(cluster.state()).base
+    commands.goTo(event, { branch: isShared ? opened.branches[0] : undefined })
+  }
   const frame: FramePlayer = {
     ...commands,
     text: sentence,
-    isPlaying: isAuto,
-    goTo: (event) => void player.stop().then(() => commands.goTo(event)),
+    isPlaying: isAuto && (!isLast || phase !== 'ready'),
+    goTo: (event) => void goTo(event),
     move: (to) => void player.stop().then(() => commands.move(to)),
     play() {
       if (isLast) player.goTo(1)
@@ -46,6 +54,8 @@ function DemoPanel({ opened, options }: DemoPanelProps) {
     },
     pause: () => player.setAuto(false),
   }
+  const toggleMotion = () => (frame.isPlaying ? frame.pause() : frame.play())
+  const slidePlayer = { ...keys, toggleMotion }
   const content = {
     text: (
       <p data-sentence aria-busy={phase !== 'ready'}>
@@ -58,7 +68,7 @@ function DemoPanel({ opened, options }: DemoPanelProps) {
   }
   return (
     <StepContext value={step}>
-      <FramePanel {...{ options, content }} player={frame} slidePlayer={keys} pages={['Picture']}>
+      <FramePanel {...{ options, content, slidePlayer }} player={frame} pages={['Picture']}>
         {(play) => (
           <>
             <BackAndNext

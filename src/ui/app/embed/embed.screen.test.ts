@@ -257,6 +257,16 @@ describe('a demo in a frame', () => {
     expect(frame.cluster.state().moment?.event).toBeGreaterThan(slides[2]?.step ?? Infinity)
   })
 
+  it('returns to its first slide from another ending, for a page that asks for the first event', async () => {
+    const { slides, frame } = await openDemo('figure-8')
+    await frame.reports({ ...slides[0] })
+    await frame.user.keyboard('{End}')
+    await frame.reports({ ...slides.at(-1) })
+    frame.send({ raft: 'goTo', step: 1 })
+    await frame.reports({ step: 1 })
+    await waitFor(() => expect(stepRow()).toContain('| 1 of'))
+  })
+
   it('is a run without slides if its address names a panel', async () => {
     const { frame } = await openDemo('write', '?panel=story')
     await frame.reports({ raft: 'state' })

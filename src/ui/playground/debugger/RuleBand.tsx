@@ -43,7 +43,8 @@ function Outcomes({ opened, firstStep }: OutcomesProps) {
     <div className={styles.rule} role="group" aria-label="What this rule protects">
       <p>
         <span>
-          {labels[index]} “{opened.title}”:
+          {labels[index]}
+          <span> “{opened.title}”</span>:
         </span>{' '}
         {text}
       </p>

@@ -31,7 +31,7 @@ describe('the band of a rule’s run', () => {
   it('tells the outcome of the shown side, and leads to the other and to both', async () => {
     const app = await openApp('#/run?rule=ONEvotePerTerm.')
     const band = '[aria-label="What this rule protects"] :is(p, [aria-pressed=true])'
-    const rule = '“A server votes for at most one candidate a term”'
+    const rule = '“A server votes for at most one candidate a term” '
     const without = [
       `Without the rule ${rule}: S2 voted for S1 and then for S3. Each has a majority, so term 1 has two leaders.`,
       'Without the rule',
@@ -42,6 +42,7 @@ describe('the band of a rule’s run', () => {
         .map(({ id }) => id)
     await seesTexts(band, without)
     expect([placeOf(app)[0], leaders()]).toEqual(['rule off', ['S1', 'S3']])
+    expect(panelOf(app.viewStore.getState().route)).toBe('branches')
     const off = app.cluster.state().shown
 
     await app.press('Compare')

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { RequestError } from '../../../core/lib/request-error'
-import { demoIn, linkQuery } from '../../../route'
+import { demoIn, isTalk, linkQuery, pageOfRun } from '../../../route'
 import { Problem } from '../../parts/Problem'
 import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
@@ -10,7 +10,8 @@ import styles from './EmbedCode.module.css'
 /** The HTML that shows a lesson, a demo or a run in another page, and a button that copies it. */
 export function EmbedCode({ fragment }: { readonly fragment: string }) {
   // The author has come to the end of a run, but its reader begins it.
-  const isRun = linkQuery('run', fragment) !== null || demoIn(fragment) !== null
+  const isStoryOfDemo = demoIn(fragment) !== null && !isTalk(pageOfRun(fragment))
+  const isRun = linkQuery('run', fragment) !== null || isStoryOfDemo
   const query = isRun ? '?embed&start=first&look=sandbox' : '?embed'
   const address = new URL(query + fragment, location.href).href.replaceAll('&', '&amp;')
   const code = `<iframe src="${address}" title="Raft playground" width="800" height="580" allow="fullscreen" style="max-width: 100%"></iframe>`
