@@ -15,7 +15,7 @@ export function titleOfRun(address: string, shownName: string | null): string {
   if (title !== null) return title
   const page = parseRoute(link)
   const kind = page?.page === 'link' ? page.kind : null
-  if (kind === 'rule') return `Without the rule ${fieldOf(link, 'rule')}`
+  if (kind === 'rule') return `What the rule ${fieldOf(link, 'rule')} protects`
   if (kind === 'scenario') return 'A shared scenario'
   if (kind === 'board') return 'A board'
   if (kind === 'chaos') return 'Chaos'

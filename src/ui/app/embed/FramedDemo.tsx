@@ -10,6 +10,7 @@ import { viewOf } from '../../picture/slide/SlidePicture'
 import { usePlayerState } from '../../player/use-player'
 import { demoPosition, openedDemos, type OpenedDemo } from '../../playground/talk/opened-demo'
 import { useDemoSlide } from '../../playground/talk/use-demo-slide'
+import styles from './Embed.module.css'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
@@ -58,7 +59,7 @@ function DemoPanel({ opened, options }: DemoPanelProps) {
   const slidePlayer = { ...keys, toggleMotion }
   const content = {
     text: (
-      <p data-sentence aria-busy={phase !== 'ready'}>
+      <p className={styles.demoSentence} data-sentence aria-busy={phase !== 'ready'}>
         {sentence}
       </p>
     ),
