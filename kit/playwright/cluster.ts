@@ -35,11 +35,11 @@ import { pageOf, untilReady, type Watched } from './watched'
 /** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be paused. */
 export interface Messages {
   /**
-   * Delivers messages that are _in flight_: sent, but not yet delivered. All functions in this section choose such
-   * messages in the same way. As `type`, give either a type of message, such as `'RequestVote'`, to choose all
-   * messages of that type, or the `id` of one message in `state().messages`. `ends` is `{ from, to }`, and narrows
-   * the choice to the messages with that sender and that receiver. You may leave out either field. The call throws if
-   * no message matches.
+   * Delivers messages that are _in flight_: sent, but not yet delivered. The other functions in this section choose
+   * their messages with the same two parameters. As `type`, give either a type of message, such as `'RequestVote'`,
+   * to choose all messages of that type, or the `id` of one message in `state().messages`. `ends` is `{ from, to }`,
+   * and narrows the choice to the messages with that sender and that receiver. You may leave out `from` or `to`. The
+   * call throws if no message matches.
    */
   deliver(type: MessageType, ends?: Ends): Promise<void>
   /** Makes the network lose the matching messages. */
@@ -86,13 +86,13 @@ export interface Cluster
   thaw(who: Servers): Promise<void>
   /**
    * The Playwright `Page` in which the playground runs this cluster. Use it to click in the playground as a person
-   * would. A simulated cluster has no page, so reading this property throws there.
+   * would. A simulated cluster has no page, so reading this property of a simulated cluster throws.
    */
   readonly page: Page
   /**
-   * Has the commands `put`, `get`, `cas` and so on, as in `cluster.ask.put('x', '1')`. Unlike `cluster.put`, they
-   * give [a result object](window-raft.md#results-and-errors), and don't throw if the command fails. If the test has
-   * paused time, they wait until time runs and the result arrives.
+   * An object with a second version of each command: `cluster.ask.put`, `cluster.ask.get` and so on. Unlike
+   * `cluster.put`, such a function gives [a result object](window-raft.md#results-and-errors), and doesn't throw if
+   * the command fails. If the test has paused time, the function waits until time runs and the result arrives.
    */
   readonly ask: Commands<ClientResult, Who>
   /**
@@ -114,14 +114,15 @@ export interface Cluster
    */
   until<A>(predicate: (state: RaftState, argument: A) => boolean, argument: A): Promise<RaftState>
   /**
-   * Makes this server the leader, by asking the current leader to hand over to it, and waits until it leads. If the
-   * server leads already, nothing happens.
+   * Asks the current leader to hand its leadership over to `server`, and waits until `server` leads. If the server
+   * leads already, nothing happens.
    */
   elect(server: Who): Promise<void>
   /**
    * Pauses time, and then makes one event after the other happen until `condition` is true. The condition is text in
-   * [the playground's language for conditions](scenarios.md#conditions), in which `S` stands for each server. For
-   * example, `count(S.role == leader) > 0` means that at least one server is a leader.
+   * [the playground's language for conditions](scenarios.md#conditions), such as `S1.term > 2`. Another example is
+   * `count(S.role == leader) > 0`, which counts the servers `S` that are leaders, and is true if there is at least
+   * one.
    */
   stepUntil(condition: string): Promise<void>
   /**
@@ -133,23 +134,23 @@ export interface Cluster
    */
   load(options?: LoadOptions): Promise<Load>
   /**
-   * Runs [chaos](../guide/sandbox.md#chaos) on a new, empty cluster that has the same number of servers, options and
-   * rules as the test's cluster. Afterwards the test continues with its own cluster. In `options`, `faults` is the
-   * number of random faults, 6 by default, and `seed` decides which faults and commands occur. The `ChaosResult` has
-   * the `verdict`, the `reason` for it, and a `link` that repeats these faults. The call throws unless the verdict
-   * is `pass`.
+   * Runs [chaos](../guide/sandbox.md#chaos), an automatic test with random faults, on a new, empty cluster. That
+   * cluster has the options and rules of the test's cluster, and as many servers as the test's cluster has voters.
+   * Afterwards the test continues with its own cluster. In `options`, `faults` is the number of random faults, 6 by
+   * default, and `seed` decides which faults and commands occur. The `ChaosResult` has the `verdict`, the `reason`
+   * for it, and a `link` that repeats these faults. The call throws unless the verdict is `pass`.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>
   /**
-   * Reloads the page that runs the cluster, even if commands are still waiting for answers. That stops all servers
-   * at once, and they start again from their disks. If the test began with time paused, time is paused after the
-   * reload too. A simulated cluster has no page, so the call throws there.
+   * Reloads the page that runs the cluster, even if commands are still waiting for answers. That stops all servers at
+   * once, and they start again from their disks. If the test began with time paused, time is paused after the reload
+   * too. On a simulated cluster, which has no page, the call throws.
    */
   reload(): Promise<void>
   /**
-   * Continues the test in a saved run or a scenario. `source` is a link, the content of a run's file, or the text of
-   * a scenario. Afterwards time is paused, and the cluster is at the moment at which the run was shared, or at the
-   * end of the scenario.
+   * Puts the test's cluster into the state of a saved run or a [scenario](scenarios.md). `source` is a link, the
+   * content of a run's file, or the text of a scenario. Afterwards time is paused, and the cluster is at the moment
+   * at which the run was shared, or at the end of the scenario.
    */
   open(source: string): Promise<void>
   /**
@@ -158,8 +159,9 @@ export interface Cluster
    */
   outlook(): Promise<RaftOutlook>
   /**
-   * Makes a link that opens the cluster's run at the current moment. The whole run is in the part from the `#` on,
-   * so you can put that part after the address of any site that hosts the playground.
+   * Makes a link that opens the cluster's run at the current moment. The part of the link from the `#` on contains
+   * the whole run. To open the run after the test has ended, put that part after the address of any site that hosts
+   * the playground.
    */
   address(): Promise<string>
   /**

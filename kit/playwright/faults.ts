@@ -29,11 +29,11 @@ export interface Fault extends AsyncDisposable {
 export interface Faults {
   /**
    * Crashes the servers, which lose their memory and keep their disks. With `fault`, the crash also damages the
-   * disks: for example, `{ type: 'erase' }` empties them, and `{ type: 'tearLast' }` leaves only half of the last
-   * stored record. Every function in this section gives a `Fault`: an object whose `undo()` ends the fault, here by
-   * restarting the servers, and whose `server` names the first affected server. `await using` calls `undo()` at the
-   * end of the block. A `Who` is one server, such as `'S1'`, `'leader'` or `'follower'`, and `Servers` is a `Who`, a
-   * list of them, or `'all'`.
+   * disks: for example, `{ type: 'erase' }` empties them, and `{ type: 'tearLast' }` leaves the last write to each
+   * disk half finished. Every function in this section gives a `Fault`: an object whose `undo()` ends the fault, here
+   * by restarting the servers, and whose `server` names the first affected server. `await using` calls `undo()` at
+   * the end of the block. A `Who` is one server, such as `'S1'`, `'leader'` or `'follower'`, and `Servers` is a
+   * `Who`, a list of them, or `'all'`.
    */
   crash(who: Servers, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
   /**
@@ -47,10 +47,10 @@ export interface Faults {
    */
   isolate(...who: readonly Servers[]): Promise<Fault>
   /**
-   * Splits the network into groups, each a list of servers, by cutting the links between different groups. Unlike
-   * `raft.partition`, it doesn't repair earlier cuts, and its `undo()` repairs only the links that this call has cut.
-   * If you name only one group, it is cut off from all other servers. If you name several groups, a server that is in
-   * none of them keeps all its links.
+   * Splits the network into groups, each a list of servers, by cutting the links between different groups. Links that
+   * were cut earlier stay cut, whereas the `partition` of `window.raft` repairs them. The fault's `undo()` repairs
+   * only the links that this call has cut. If you name only one group, it is cut off from all other servers. If you
+   * name several groups, a server that is in none of them keeps all its links.
    */
   partition(...groups: readonly (readonly Who[])[]): Promise<Fault>
   /** Cuts network links in one direction: messages from the servers `from` no longer reach the servers `to`. */
@@ -64,8 +64,8 @@ export interface Faults {
   network(faults: Partial<LinkRule>): Promise<Fault>
   /**
    * Makes the servers' disks slow or full. With `delayMs`, each write takes that many milliseconds longer. With
-   * `isFull: true`, the disks refuse writes, so a server crashes when it next tries one, and undoing the fault
-   * restarts the servers.
+   * `isFull: true`, the disks refuse writes, so a server crashes when it next tries to write. Undoing a fault with
+   * `isFull: true` restarts every server in `who`, even those that have not crashed.
    */
   disk(
     who: Servers,
@@ -77,8 +77,9 @@ export interface Faults {
    */
   clock(who: Servers, rate: number): Promise<Fault>
   /**
-   * Switches a rule off until the fault is undone, so that you can see what breaks. `rule` is one of the names in
-   * `state().rules`. For example, without `oneVotePerTerm` a server may vote twice in a term.
+   * Switches one of Raft's [rules](options-and-rules.md) off until the fault is undone, so that you can see what
+   * breaks. `rule` is one of the names in `state().rules`. For example, without `oneVotePerTerm` a server may vote
+   * twice in a term.
    */
   without(rule: Parameters<Actions['setRule']>[0]): Promise<Fault>
 }

@@ -8,8 +8,9 @@ export interface Hold extends Fault {
    */
   untilHeld(): Promise<void>
   /**
-   * Lets the caught request or reply go on. If nothing is caught yet, the call first waits for that. It resolves
-   * when the request has ended, or when another hold has caught the request or its reply.
+   * Lets the caught request or reply go on. If the hold has caught nothing yet, the call first waits until it has.
+   * The call resolves when the kit has passed the reply, or a network error, to your page. It resolves earlier if
+   * another hold catches that reply.
    */
   release(): Promise<void>
 }

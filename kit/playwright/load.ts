@@ -21,16 +21,17 @@ export interface LoadOptions {
   readonly inFlight?: number
   /**
    * How many clients send the commands, from 1 to 9; 3 by default. Each client looks for the leader by itself. If
-   * there are several clients, the last one sends only reads. That client can reveal stale reads: it keeps asking a
-   * deposed leader for as long as that server answers, whereas the other clients move to the new leader when their
-   * writes fail.
+   * there are several clients, the last one sends only reads. The purpose of that client is to reveal stale reads.
+   * When a leader is replaced without knowing it, the other clients move to the new leader, because their writes
+   * fail. The client that only reads keeps asking the old leader for as long as that server answers.
    */
   readonly clients?: number
   /**
-   * How often each kind of command is sent, as weights from 0 to 100. The default is `{ put: 1, append: 1,
-   * increment: 1, cas: 1, get: 3 }`, in which 3 of 7 commands are reads. Each `put` writes a new key. Every `append`
-   * goes to the key `journal`, every `increment` to the key `counter`, and every `cas` to the key `register`. A
-   * `get` reads the key of the write that the cluster has confirmed last.
+   * How often each kind of command is sent, as weights from 0 to 100. The default is
+   * `{ put: 1, append: 1, increment: 1, cas: 1, get: 3 }`, in which 3 of 7 commands are reads. If you pass a `mix`,
+   * the kinds that you leave out are not sent. Each `put` writes a new key. Every `append` goes to the key `journal`,
+   * every `increment` to the key `counter`, and every `cas` to the key `register`. A `get` reads the key of the write
+   * that the cluster has confirmed last.
    */
   readonly mix?: Readonly<Partial<Record<Kind, number>>>
   /**
@@ -63,10 +64,10 @@ export interface Load {
   /** Counts the load's commands that the cluster has acknowledged so far. */
   acknowledged(): Promise<number>
   /**
-   * Checks the load's writes against the values on `servers`, which you take from `cluster.state()`. The call throws
-   * unless at least one write was acknowledged, each server executed every acknowledged write exactly once, and no
-   * server executed an unacknowledged write twice. The kit makes this check itself at the end of the test. The check
-   * ignores the load's reads: use `toBeLinearizable()` for those.
+   * Checks the load's writes against the values on `servers`, which you take from `cluster.state()`. Each server must
+   * have executed every acknowledged write exactly once, and every other write at most once. If not, the call throws.
+   * It also throws if the load sent writes and none of them was acknowledged. The kit makes this check itself at the
+   * end of the test. The check ignores the load's reads: use `toBeLinearizable()` for those.
    */
   expectExactlyOnce(servers: readonly ServerState[]): Promise<void>
 }

@@ -26,11 +26,11 @@ interface Waiting {
 const matchers = {
   /**
    * Waits until there is a leader that a majority of the voting servers follows. `wanted` says which leader you
-   * expect. It is one server (a `Who`), such as `'S1'`, or an object (a `LeaderWanted`) with any of these fields:
-   * `server` must be the leader, `not` must not be the leader, and `after` is a term that the leader's term must
-   * exceed. While time is paused, the followers may not have heard of a new leader yet, so the matcher then needs no
-   * majority, and accepts the leader of the highest term. In all matchers, `timeout` is the longest wait in
-   * milliseconds.
+   * expect. It is one server (a `Who`), such as `'S1'`, or an object (a `LeaderWanted`) with up to three fields. The
+   * field `server` names the server that must lead, `not` names a server that must not be the leader, and `after` is
+   * a term that the leader's term must exceed. While time is paused, the followers may not have heard of a new leader
+   * yet, so the matcher then needs no majority, and accepts the leader of the highest term. In all matchers,
+   * `timeout` is the longest wait in milliseconds.
    */
   async toHaveLeader(
     cluster: Cluster,
@@ -57,8 +57,9 @@ const matchers = {
 
   /**
    * Waits until `key` has this `value` on every running server. A `value` of null means that the key has no value.
-   * With `{ on: server }`, only that server must have the value, and with `{ on: 'none' }`, no running server may
-   * have it. Note that `not.toHold` passes as soon as one running server lacks the value.
+   * With `{ on: server }`, the matcher looks only at that server, and ignores the others. With `{ on: 'none' }`, it
+   * waits until no running server has the value. Note that `not.toHold` passes as soon as one running server lacks
+   * the value.
    */
   async toHold(
     cluster: Cluster,
@@ -94,7 +95,10 @@ const matchers = {
     return waiter(this, cluster, options)('toConverge', isConverged, {})
   },
 
-  /** Waits until each server that you name has a snapshot, which stands for the first entries of its log. */
+  /**
+   * Waits until each server that you name has a snapshot: a copy of its key-value store that replaces the first
+   * entries of its log.
+   */
   async toHaveSnapshot(cluster: Cluster, server: Servers, options: Waiting = {}) {
     const on = await cluster.servers(server)
     return waiter(this, cluster, options)('toHaveSnapshot', hasSnapshot, { on })
@@ -102,9 +106,9 @@ const matchers = {
 
   /**
    * Waits until the invariant with this name, such as `'Election Safety'`, is broken. It also passes if the invariant
-   * broke earlier in the test. A broken invariant normally fails the test, but once this matcher has passed, the test
-   * may break any invariant of this cluster without failing. `not.toBreak` checks, without waiting, that the
-   * invariant has held so far.
+   * broke earlier in the test. A broken invariant normally fails the test, but once this matcher has passed, no
+   * broken invariant of this cluster fails the test, whether it is the named invariant or another. `not.toBreak`
+   * checks, without waiting, that the invariant has held so far.
    */
   async toBreak(cluster: Cluster, invariant: Invariant | (string & {}), options: Waiting = {}) {
     checkName('invariant', invariant, Object.keys(scenarioNames))
@@ -126,8 +130,9 @@ const matchers = {
   /**
    * Checks that the cluster can commit now: the matcher sends a read that goes through the log, and passes if that
    * read is committed and answered. The read goes to the leader or, with `{ on: server }`, to that server only.
-   * `not.toCommit` passes if the read is refused, or if no server has committed it by the time the client gives up.
-   * With and without `.not`, the assertion fails if the cluster's time stays paused.
+   * `not.toCommit` passes if a server refuses the read, or if no server has committed the read by the time the client
+   * gives up waiting for an answer. If time is paused, the matcher first waits for time to run. If time is still
+   * paused after `timeout`, the assertion fails, with and without `.not`.
    */
   async toCommit(cluster: Cluster, options: Waiting & { readonly on?: Who } = {}) {
     checkOptions(options, ['on', 'timeout'])
@@ -144,10 +149,10 @@ const matchers = {
 
   /**
    * Checks that the clients' history is linearizable: a single store that executes one command at a time could have
-   * given the same answers. The check covers every branch of the run, and also the commands from before a reload or
-   * from a page that was closed. It ignores reads with the mode `local`, so a stale local read doesn't fail this
-   * matcher, although the playground's page reports that read as a wrong answer. This matcher judges the history so
-   * far, and doesn't wait or retry.
+   * given the same answers. The check covers every branch of the run, and also the commands from before the test
+   * reloaded or closed the cluster's page. It ignores reads with the mode `local`, so a stale local read doesn't fail
+   * this matcher, although the playground's page reports that read as a wrong answer. This matcher judges the history
+   * so far, and doesn't wait or retry.
    */
   async toBeLinearizable(cluster: Cluster) {
     return resultOf(this, 'toBeLinearizable', await judgeHistory(cluster), 'holds')

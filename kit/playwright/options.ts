@@ -15,14 +15,15 @@ export interface ClusterOptions {
   readonly simulated?: boolean
   /**
    * A whole number, at least 1, that decides all random choices, such as the election timeouts. With the same seed, a
-   * simulated cluster has the same run each time. Without this option, the seed is random. Real workers repeat a run
-   * only while time is paused and the test causes each event itself, for example with `cluster.step()`. So with a
-   * seed, real workers begin with time paused. Once you let time run, their runs differ despite the seed.
+   * simulated cluster has the same run each time. Without this option, the seed is random. With real workers, the
+   * same seed gives the same run only as long as time is paused and the test causes each event itself, for example
+   * with `cluster.step()`. So if you set a seed, real workers begin with time paused. Once you let time run, the run
+   * differs from one repetition of the test to the next.
    */
   readonly seed?: number
   /**
-   * Starts the cluster from a saved run or a scenario instead of empty, and with time paused. The value is a link to
-   * the run, or the path of a file, relative to the folder of the test: a scenario (`.raft`), a run's file
+   * Starts the cluster in the state of a saved run or a [scenario](scenarios.md), with time paused. The value is a
+   * link to the run, or the path of a file, relative to the folder of the test: a scenario (`.raft`), a run's file
    * (`.raftrun.json`), or a picture that the playground has saved with its run inside (`.svg`). While time stays
    * paused, the same calls of the test lead to the same states each time.
    */
@@ -33,11 +34,11 @@ export interface ClusterOptions {
    */
   readonly speed?: number
   /**
-   * Chooses variants of Raft, such as `{ preVote: false }`. It takes the same names as `cluster.setOptions`. For the
-   * options that you leave out, a test that begins with a `run` has that run's values. A test without a `run` has
-   * [the defaults of a new cluster](options-and-rules.md#options), except that `sticky` is on (a server ignores
-   * candidates while it hears from a leader). Unless `speed` is 0, `preVote` and `checkQuorum` are on too, as they
-   * usually are in production.
+   * Chooses variants of Raft, such as `{ preVote: false }`. It takes the same names as `cluster.setOptions`. If you
+   * set `run`, the Raft options that you leave out have the values that are saved in that run. Without `run`, they
+   * have [the defaults of a new cluster](options-and-rules.md#options), with up to three exceptions. The kit turns
+   * `sticky` on (a server ignores candidates while it hears from a leader). Unless `speed` is 0, the kit also turns
+   * `preVote` and `checkQuorum` on, as is usual in production.
    */
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
   /**
@@ -47,9 +48,10 @@ export interface ClusterOptions {
    */
   readonly patient?: boolean
   /**
-   * For which tests the kit saves the cluster's run: `on-failure` (the default), `always` or `never`. The kit writes
-   * the run's file, a link that opens the run, its story and a picture of its history to the test's output folder,
-   * and attaches them to Playwright's report.
+   * For which tests the kit saves the cluster's run: `on-failure` (the default), `always` or `never`. The kit saves
+   * up to four files: the run itself, a page with a link that opens the run, a description of the run in sentences,
+   * and a picture of the clients' commands and answers. These files are in the test's output folder, and are attached
+   * to Playwright's report.
    */
   readonly keepRun?: 'on-failure' | 'always' | 'never'
 }

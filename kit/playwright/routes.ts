@@ -40,17 +40,17 @@ export interface Routes {
    * Makes the cluster the back end of your own page. The kit intercepts the requests of `target` that match
    * `pattern`, whatever their host, and answers them from the cluster's [HTTP interface](http.md). These are the
    * _routed requests_. As in `page.route`, the pattern is a glob, a regular expression or a function of the `URL`.
-   * The part of the address after `/api/v1/` says what is asked: `kv/x` means the key `x`. If your application has
-   * other addresses, pass `{ path: (url) => … }` as `options`, with a function that turns the `URL` into a path such
-   * as `kv/x`.
+   * The part of the address after `/api/v1/` is the route of the HTTP interface: for example, a request to
+   * `/api/v1/kv/x` reads or writes the key `x`. If your application's addresses have another form, pass
+   * `{ path: (url) => … }` as `options`. That function gets the request's `URL`, and returns a route such as `kv/x`.
    */
   route(target: Page | BrowserContext, pattern: Pattern, options?: PathOptions): Promise<void>
   /**
    * Intercepts requests in the same way, but lets your function `handler` answer them. The handler gets Playwright's
    * `Request`, may send commands to the cluster, and returns a standard `Response`. A command that doesn't succeed
    * throws `NotCommitted`, and if the handler doesn't catch that error, your page gets status 500. If the handler
-   * throws any other error, the test fails. The test also fails if the handler returns a redirect, because the
-   * browser would follow that to a real server.
+   * throws any other error, the test fails. The test also fails if the handler returns a redirect, because Playwright
+   * can't intercept the redirected request, and the browser would send it to a real server.
    */
   route(target: Page | BrowserContext, pattern: Pattern, handler: RouteHandler): Promise<void>
   /**
@@ -70,8 +70,8 @@ export interface Routes {
   ): Promise<Fault>
   /**
    * Holds the next routed request back before it reaches the cluster. The `Hold` is a `Fault` with two more
-   * functions: `untilHeld()` waits until the request is caught, and `release()` lets it go on. A released request
-   * reaches the cluster even if your page has stopped waiting for it.
+   * functions: `untilHeld()` waits until your page has sent a request and the kit is holding it, and `release()` lets
+   * that request go on. A released request reaches the cluster even if your page has stopped waiting for it.
    */
   holdNextRequest(options?: RequestChoice): Promise<Hold>
   /**

@@ -5,14 +5,16 @@ import type { World } from '../../core/world/world'
 /** The answers to _Who can win?_ and _What is safe?_ as plain data. */
 export interface RaftOutlook {
   /**
-   * The names of the running servers that would get a majority of the votes if they started an election now, in a
-   * term higher than any so far. Votes are counted as if no network link were cut.
+   * The names of the running servers that could win an election now. A server is listed if it would get a majority of
+   * the votes as the only candidate in a term higher than any so far. Votes are counted as if no network link were
+   * cut.
    */
   readonly canWin: readonly string[]
   /**
    * Every entry that is in any server's log, listed once as `{ index, term, fate }`, and sorted by index and then by
    * term. `fate` is `safe` if every future leader will have the entry, `canBeLost` if the playground has found a way
-   * for the run to continue in which the entry is overwritten, and `unknown` if it can prove neither.
+   * for the run to continue in which the entry is overwritten, and `unknown` if the playground can show neither of
+   * the two.
    */
   readonly entries: readonly {
     readonly index: number

@@ -16,38 +16,40 @@ type Field<Type extends Asked['type'], Name extends string> =
 export interface Commands<Answer, Server = string> {
   /**
    * Sets the key's value. The answer is the value that the key had before, or null if it had none. In this and the
-   * other commands, `server` is the only server to ask, such as `'S2'`, and without it the client finds the leader. A
-   * command of `cluster`, in a Playwright test, also takes `'leader'` or `'follower'` as `server`, and resolves with
-   * the answer itself. A command of `window.raft` resolves with an object that has the answer in `reply.value`.
+   * other commands, `server` names the server that gets the command, such as `'S2'`. If that server refuses, for
+   * example because it is not the leader, the client tries no other server. Without `server`, the client finds the
+   * leader. With `window.raft`, a command resolves with an object that has the answer in `reply.value`. With the
+   * Playwright kit's `cluster`, a command resolves with the answer itself, and `server` may also be `'leader'` or
+   * `'follower'`. Only `put`, `get` and `delete` can answer null.
    */
   put(key: string, value: string, server?: Server): Promise<Answer>
   /**
-   * Reads the key. The answer is its value, or null if it has none. `mode` says how the read is served: with
-   * `readIndex`, the leader first confirms with a majority that it still leads; with `log`, the read goes through the
-   * log like a write; with `lease`, the leader skips that confirmation if a majority has answered it recently; and
-   * with `local`, the server answers from its own values, which may be stale. Without `mode`, the cluster's option
-   * `reads` chooses one of these.
+   * Reads the key. The answer is its value, or null if it has none. `mode` says how the read is served. With
+   * `readIndex`, the leader first confirms with a majority that it still leads. With `lease`, the leader skips that
+   * confirmation if it has recently heard from a majority and the option `sticky` is on. With `log`, the read goes
+   * through the log like a write. With `local`, the server answers from its own values, which may be stale. Without
+   * `mode`, the cluster's option `reads` chooses among these four.
    */
   get(key: string, server?: Server, mode?: Field<'get', 'mode'>): Promise<Answer>
   /**
    * Adds `value` to the end of the key's value. A key without a value counts as empty text. The answer is the whole
-   * new value.
+   * new value, and never null.
    */
   append(key: string, value: string, server?: Server): Promise<Answer>
   /** Removes the key. The answer is the value that the key had before, or null if it had none. */
   delete(key: string, server?: Server): Promise<Answer>
   /**
    * Compare-and-set: writes `value` only if the key's current value is `expected`. If `expected` is null, it writes
-   * only if the key has no value. The answer is the new value. If the key has another value, nothing is written, and
-   * the call rejects.
+   * only if the key has no value. The answer is the new value, and never null. If the key has another value, nothing
+   * is written, and the call rejects.
    */
   cas(key: string, expected: string | null, value: string, server?: Server): Promise<Answer>
   /**
-   * Reads the key's value as a whole number, and adds `by` to it, which is 1 by default. A key without a value
-   * counts as 0. The answer is the new number, as text.
+   * Reads the key's value as a whole number, and adds `by` to it, which is 1 by default. A key without a value counts
+   * as 0. The answer is the new number as text, and never null.
    */
   increment(key: string, by?: number, server?: Server): Promise<Answer>
-  /** Asks whether the key has a value. The answer is the text `'true'` or `'false'`, not a boolean. */
+  /** Asks whether the key has a value. The answer is the text `'true'` or `'false'`. It is never a boolean or null. */
   exists(key: string, server?: Server): Promise<Answer>
 }
 
@@ -58,19 +60,21 @@ export interface Commands<Answer, Server = string> {
 export interface Actions<Answer = { readonly type: 'accepted' }, Server = string> {
   /**
    * Asks `server` to open a session for the client with the name `client`. A _session_ is the servers' record of a
-   * client's commands, with which they recognize a retry and don't execute it twice. The servers keep only the
-   * `limit` most recently used sessions, by default 512. You don't need this call before `put` and the other
-   * commands, whose client opens its own session. Here and in the other actions, you give a server by its name, such
-   * as `'S1'`. The actions of `cluster`, in a Playwright test, also take `'leader'` or `'follower'`.
+   * client's commands, with which they recognize a retry and don't execute it twice. When the servers open this
+   * session, they discard the least recently used sessions until at most `limit` remain. `limit` is 512 by default.
+   * You don't need this call before `put` and the other commands, whose client opens its own session. Here and in the
+   * other actions, you give a server by its name, such as `'S1'`. With the Playwright kit's `cluster`, you may also
+   * give `'leader'` or `'follower'`.
    */
   register(client: string, server: Server, limit?: number): Promise<Answer>
   /**
-   * Crashes the server, which loses its memory and keeps its disk. With `fault`, the crash also damages the disk: `{
-   * type: 'erase' }` empties it, `{ type: 'loseVote' }` removes the saved vote, `{ type: 'tearLast' }` leaves only
-   * half of the last stored record, `{ type: 'loseEntries', count }` removes the last `count` log entries, and `{
-   * type: 'flipBit', record, bit }` flips the bit with the number `bit` in the stored record with the number
-   * `record`. A _record_ holds the term and vote, a snapshot, or some log entries, and the records are numbered from
-   * 0 in that order. `{ type: 'several', faults }` applies each fault in the list `faults`.
+   * Crashes the server, which loses its memory and keeps its disk. With `fault`, the crash also damages the disk.
+   * `{ type: 'erase' }` empties the disk, `{ type: 'loseVote' }` removes the saved vote, and
+   * `{ type: 'loseEntries', count }` removes the last `count` log entries. Two other faults damage a _record_, the
+   * unit in which the disk stores data. `{ type: 'tearLast' }` cuts off the second half of the record that was
+   * written last. `{ type: 'flipBit', record, bit }` flips bit number `bit` in record number `record`. Records are
+   * numbered from 0: first comes the record with the term and vote, then those with snapshots, and then those with
+   * log entries. `{ type: 'several', faults }` applies each fault in the list `faults`.
    */
   crash(server: Server, fault?: Field<'crash', 'fault'>): Promise<Answer>
   /** Starts a crashed server again, with the term, the vote, the snapshot and the log that are on its disk. */
@@ -101,18 +105,22 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
   /**
    * Makes network links slow or unreliable. `which` chooses the links: `{ type: 'servers' }` for those between
    * servers, `{ type: 'clients' }` for those between clients and servers, or `{ type: 'one', from, to }` for a single
-   * link. The parameter `rule` has their settings, `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`: the
-   * shortest and the longest delay of a message in milliseconds of world time, and the percentages of messages that
-   * are lost or that arrive twice. With `null` as `rule`, a single link loses its own settings and behaves like the
-   * other links again, and the links of `servers` or `clients` get the default settings: a delay of 10 to 20 ms, and
-   * no lost or duplicated messages.
+   * link, in that direction only. The parameter `rule` has the new settings of the chosen links,
+   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`: the shortest and the longest delay of a message in
+   * milliseconds of world time, and the percentages of messages that are lost or that arrive twice. `null` as `rule`
+   * resets the chosen links. With the type `one`, the link then behaves like the other links again. With the type
+   * `servers` or `clients`, the links get the default settings: a delay of 10 to 20 ms, and no lost or duplicated
+   * messages.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
   /** Pauses world time. Until `play()`, no timer fires and no message arrives by itself. */
   pause(): Promise<Answer>
   /** Lets world time run again after a pause. */
   play(): Promise<Answer>
-  /** Sets how fast world time passes, from 0.01 (a hundred times slower than real time) to 1 (real time). */
+  /**
+   * Sets how fast world time passes, from 0.01 (a hundred times slower than real time) to 1 (real time). If time is
+   * paused, it stays paused.
+   */
   setSpeed(speed: number): Promise<Answer>
   /**
    * Makes one of the server's timers fire now. `timer` is `election` (the default: the server starts an election) or
@@ -121,14 +129,15 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    */
   timeout(server: Server, timer?: Field<'timeout', 'timer'>): Promise<Answer>
   /**
-   * Asks the leader to hand its leadership over to the server `to`. If you name a `server`, the request goes to that
-   * server instead of the current leader.
+   * Asks the leader to hand its leadership over to the server `to`. With `server`, you choose which server is asked,
+   * for example an old leader that doesn't know yet that it was replaced.
    */
   transfer(to: Server, server?: Server): Promise<Answer>
   /**
    * Starts a new server, and asks the leader to add it to the cluster. The server joins as a _learner_, which
-   * receives the log but counts in no majority. If `as` is `'voter'`, the default, the leader makes it a _voter_, a
-   * full member, once its log has caught up. If `as` is `'learner'`, it stays a learner.
+   * receives the log but counts in no majority. If `as` is `'voter'`, the default, the leader waits until the new
+   * server's log has caught up, and then makes that server a _voter_, a full member. If `as` is `'learner'`, the new
+   * server stays a learner.
    */
   addServer(as?: Field<'addServer', 'as'>): Promise<Answer>
   /** Asks the leader to make this learner a voter. The leader does so once the learner's log has caught up. */
@@ -146,8 +155,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
   /**
    * Asks the leader to make exactly the servers in `voters` the cluster's voters. `how` is `'joint'` (the default),
    * which uses Raft's joint consensus, or `'single'`, which changes the configuration in one log entry and is meant
-   * for adding or removing one voter. If you name a `server`, the request goes to that server instead of the current
-   * leader.
+   * for adding or removing one voter. With `server`, you choose which server is asked, as in `transfer`.
    */
   changeVoters(
     voters: readonly Server[],
@@ -155,9 +163,9 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
     server?: Server,
   ): Promise<Answer>
   /**
-   * Makes each of `servers` believe at once that the cluster began with `voters` as its voters, as if an operator had
-   * edited their settings. If a server's log has an entry that changes the members, that entry still overrides
-   * `voters`. This is unsafe: the change doesn't go through the log, so servers can then disagree about what a
+   * Replaces the initial list of voters with `voters` on each server in `servers`, as if an operator had edited that
+   * server's configuration file. A server uses its initial list only as long as its log has no entry that changes the
+   * members. The call is unsafe: its change doesn't go through the log, so servers can then disagree about what a
    * majority is.
    */
   setConfiguration(servers: readonly Server[], voters: readonly Server[]): Promise<Answer>
@@ -185,11 +193,11 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    */
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
   /**
-   * Makes the network lose the next message to this server. Routine messages are let through, so that the loss hits
-   * something that matters, such as your next write. Heartbeats and replies to AppendEntries are routine. So is an
-   * AppendEntries that carries only a new leader's empty entry (a no-op), entries that open client sessions, or
-   * entries that the server already has. `isOn` is true by default, and `dropNext(server, false)` cancels a loss that
-   * has not happened yet. Dropping a message to this server with `drop` cancels that loss too.
+   * Makes the network lose the next message to this server that is not routine, such as the message that carries your
+   * next write. Heartbeats and replies to AppendEntries are routine. So is an AppendEntries that carries only a new
+   * leader's empty entry (a no-op), entries that open client sessions, or entries that the server already has. `isOn`
+   * is true by default. As long as no message has been lost, `dropNext(server, false)` cancels the earlier
+   * `dropNext`. If you call `drop` on a message to this server, that also cancels the `dropNext`.
    */
   dropNext(server: Server, isOn?: boolean): Promise<Answer>
   /**
@@ -213,14 +221,15 @@ export interface Actions<Answer = { readonly type: 'accepted' }, Server = string
    */
   duplicate(message: string): Promise<Answer>
   /**
-   * Makes one event happen: the delivery of a message, the end of a disk write or the firing of a timer, whichever
-   * would come first if time ran. Only while time is paused.
+   * Makes one event happen: the delivery of a message, the end of a disk write, the firing of a server's timer or a
+   * client's retry, whichever would come first if time ran. Only while time is paused.
    */
   step(): Promise<Answer>
   /**
    * Lets a client notice that it has waited too long for an answer, so that it sends its command again or gives up.
-   * While time is paused, a client doesn't do that by itself. `client` is the client's name, which is the `from` of
-   * its request in `state().messages`. Only while time is paused.
+   * While time is paused, a client doesn't check its waiting time by itself, even after `advance`. `client` is the
+   * client's name. You find that name in `state().messages`, in the field `from` of a message that the client has
+   * sent. Only while time is paused.
    */
   wake(client: string): Promise<Answer>
   /**

@@ -78,8 +78,9 @@ export interface ServerState {
    */
   readonly snapshot: SnapshotState | null
   /**
-   * What is saved on the server's disk, according to the recording: the `term`, the vote in `votedFor`, the number
-   * of log `entries`, and in `snapshotIndex` the last index that the saved snapshot covers.
+   * What is saved on the server's disk: the `term`, the vote in `votedFor`, the number of log `entries`, and in
+   * `snapshotIndex` the last index that the saved snapshot covers. The playground works these out from its recording
+   * of the run. To read the disk itself, call `raft.debug.readDisk`.
    */
   readonly disk: {
     readonly term: number
@@ -99,9 +100,9 @@ export interface ServerState {
    */
   readonly matchIndex: Readonly<Record<string, number>> | null
   /**
-   * If the server leads, an object that says how it is sending to each follower: `probe` (it is still looking for
-   * the point up to which their logs match), `replicate` (it sends new entries as they come), or `snapshot` (it is
-   * sending its snapshot). Otherwise null.
+   * If the server leads, an object that has one of three values under each follower's name: `probe` (the leader is
+   * still looking for the last entry that it shares with this follower), `replicate` (the leader sends new entries as
+   * they come), or `snapshot` (the leader is sending its snapshot). Null if the server doesn't lead.
    */
   readonly progress: Readonly<Record<string, Progress['state']>> | null
   /**

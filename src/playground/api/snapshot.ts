@@ -22,13 +22,13 @@ export interface RaftState {
   /** A list of all servers, including crashed ones. [The next section](#stateserversi) has the fields of a server. */
   readonly servers: readonly ServerState[]
   /**
-   * The index of the last committed log entry. The playground tracks it for the whole cluster, so it stays even if
-   * every server that knew of the commit has crashed.
+   * The index of the last committed log entry. The playground tracks this index itself, apart from the servers. So
+   * the index doesn't go down even if every server that knew of the commit has crashed.
    */
   readonly committed: number
   /**
    * The state of the network: the settings for delay, loss and duplication of messages, and in `cuts` the links that
-   * are cut. There, `S1>S2` means that messages from S1 don't reach S2.
+   * are cut. In `cuts`, the item `S1>S2` means that messages from S1 don't reach S2.
    */
   readonly links: World['links']
   /**
@@ -58,7 +58,7 @@ export interface RaftState {
   readonly storage: ClusterState['storage']
   /**
    * Normally null. The playground keeps checking that replaying its recording gives each server the state that the
-   * server really has. If that ever fails, this text describes the first difference.
+   * server really has. If that check ever fails, `divergence` is a text that describes the first difference.
    */
   readonly divergence: string | null
   /**
