@@ -123,8 +123,8 @@ const network: LanguageSection = {
   title: 'Messages and links',
   says: [
     'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and their answers arrive at once.',
-    'The lines `deliver`, `drop`, `dup`, `hold` and `release` act on all messages that match a pattern. The pattern begins with the type of message: `AE` for AppendEntries, `RV|RVR` for RequestVote or its answer, or `*` for any type. A link may follow: `S1>S2,S3` means from S1 to S2 or S3, and `*>S1` from any server to S1. Without a link, all links match. Add `nth=2` to select only the second matching message. A line selects only from the messages that exist when it begins, and not from the answers that it causes.',
-    'A message is lost if, at the moment of its delivery, its link is cut or its receiver is down. A message stays in the queue while its receiver is frozen, or is waiting for a write to its disk.',
+    'The lines `deliver`, `drop`, `dup`, `hold` and `release` act on all messages that match a pattern. The pattern begins with the type of message: `AE` for AppendEntries, `RV|RVR` for RequestVote or its answer, or `*` for any type. A link may follow: `S1>S2,S3` means from S1 to S2 or S3, and `*>S1` from any server to S1. Without a link, all links match. Add `nth=2` to select only the second matching message. A line acts only on messages that were sent before that line. So if you deliver a request, its answer stays in the queue, even if the answer matches the pattern too.',
+    'A message is lost if, at the moment of its delivery, its link is cut or its receiver is down. A message stays in the queue while its receiver is frozen (suspended by a `freeze` line), or while the receiver waits for a write to its disk to finish.',
     '`hold` takes messages out of the queue, so that no line delivers them until `release` puts them back. `drop` and `dup` act on such held messages only if nothing in the queue matches. Released messages, and the copies that `dup` makes, go to the end of the queue.',
   ],
   lines: [
@@ -147,8 +147,8 @@ const clients: LanguageSection = {
   says: [
     'A line such as `put c1.a x=4 @S2` sends a client’s request to the server after the `@`. The word after the keyword, here `c1.a`, is a name that you choose for the request, so that an `expect` line can check its result. The part before the dot, `c1`, names the client. If the name has no dot, the whole name is also the client’s name.',
     'Each client numbers its requests 1, 2, 3 and so on, and the servers recognise a retry by this serial number. To send a retry, repeat the request with `seq=` and the number of the original.',
-    'The servers remember a client’s serial numbers and results in a session. A client has a session from the start, unless the first line that names the client is a `register` line, which then opens the session. When a `register` line opens a session, the servers close the least recently used sessions until at most 512 are left, or as many as that line’s `limit=` says. A client without a session gets the result `fail:expired` until it registers again.',
-    'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. In place of a value, `nil` says that the key has no value, as in `cas D x=nil 7 @S2`.',
+    'The servers remember a client’s serial numbers and results in a session. Normally, a client has a session from the start. But if the first line that names a client is a `register` line, that client has no session before that line. When a `register` line opens a session, the servers close the least recently used sessions until at most 512 are left, or as many as that line’s `limit=` says. A client without a session gets the result `fail:expired` until it registers again.',
+    'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. `nil` means “no value”, and can’t be stored. For example, `cas D x=nil 7 @S2` (compare and set) sets x to 7 only if x has no value.',
   ],
   lines: [
     { line: 'put c1.a x=4 @S2', does: 'x becomes 4' },
@@ -176,7 +176,7 @@ const aroundServers: LanguageSection = {
   title: 'Servers and disks',
   says: [
     'After `opt disk=hand`, each write of a server to its disk waits for a `complete` line. If the server crashes before that line, the write is lost. Messages that a server sent before its crash stay in flight.',
-    'A `crash` line can also damage the disk. For example, `crash S1 tear` leaves only half of the last write there. A server that finds such a half write when it restarts discards that write. But if the server may already have told others that the write was saved, it refuses to start.',
+    'A `crash` line can also damage the disk. For example, `crash S1 tear` leaves only half of the last write there. If that write had log entries or a snapshot, the server discards the half-written data when it restarts. If the write had only the term and the vote, the server refuses to start, because it can no longer read them.',
   ],
   lines: [
     { line: 'restart S3', does: 'starts with what is on its disk' },
@@ -240,12 +240,12 @@ const members: LanguageSection = {
 const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
-    'A lesson is a series of steps, each with a text and a picture of the cluster. Each `say` line gives the text of one step. The step’s picture plays the lines between the previous `say` line and the step’s own. In the text, `{S1.term}` is replaced by the term that S1 has after those lines. The braces can hold any key that an `expect` line can check.',
-    'A step has at most one question: `ask` has the learner choose one answer, `pick` mark all right answers, and `order` put the answers in order. The answers follow the question as `right` and `wrong` lines, and `ask` and `order` need at least one `right` line. The learner sees the answers shuffled, unless they differ only in a number, such as “2 servers” and “3 servers”. An answer is a text, a log, or something to click in the picture: a server, a link, an entry or a message in flight.',
-    'Write the lines `step`, `look`, `show`, `hide` and `label` after the `say` line of the step that they are about. `step` gives the step a name for links, and `look` says which server, link, entry or message the step is about. `show` and `hide` switch parts of the picture on and off. They may also stand before the first `say` line, and then apply from the start of the lesson.',
+    'A lesson is a series of steps, each with a text and a picture of the cluster. Each `say` line gives the text of one step. The step’s picture is an animation of the lines between the previous `say` line and this one. In the text, `{S1.term}` is replaced by the term that S1 has after those lines. The braces can hold any key that an `expect` line can check.',
+    'A step has at most one question: with `ask`, the learner chooses one answer; with `pick`, the learner marks all right answers; and with `order`, the learner puts the answers in order. The answers follow the question as `right` and `wrong` lines, and `ask` and `order` need at least one `right` line. The learner sees the answers shuffled, unless they differ only in a number, such as “2 servers” and “3 servers”. An answer is a text, a log, or something to click in the picture: a server, a link, an entry or a message in flight.',
+    'Write the lines `step`, `look`, `show`, `hide` and `label` after the `say` line of the step that they are about. `step` gives the step a name that you can use in a web address, and `look` says which server, link, entry or message the step is about. `show` and `hide` switch parts of the picture on and off. They may also stand before the first `say` line, and then apply from the start of the lesson.',
     'A `label` line marks links in the picture as losing, duplicating or delaying messages. `label servers` marks all links between servers, `label clients` the links to clients, and `label S1>S2` one direction of one link. Only the picture changes: to really lose or duplicate messages, add `drop` and `dup` lines. To remove the marks, repeat the line without `loss`, `dup` and `delay`.',
     'A `suppose` line illustrates the paper’s argument (Figure 9) that a new leader has every committed entry. You name a server that is supposed to become leader, the servers that vote for it, and an entry. The picture shows two groups: those voters, and the servers that store the entry. If the picture shows the logs, it also compares the supposed leader’s log with that of a server that is in both groups. The playground doesn’t check whether that leader could really be elected.',
-    'The picture is made of the parts that are listed at the end of this section. A lesson that has no `show`, `hide`, `step`, `skip` or `pick` line gets some parts automatically. It gets `tally` if it has several servers, and `indexes` if a text mentions nextIndex or matchIndex. It gets `history` if clients read or retry in a cluster of up to three servers, unless it is a puzzle. Without `history`, it gets `futures` if a text mentions “random futures” and its first step looks at an entry. As soon as a lesson has a `show`, `hide`, `step`, `skip` or `pick` line, it gets none of these four parts automatically, so name the parts that you want in a `show` line.',
+    'The picture is made of the parts that are listed at the end of this section. A lesson that has no `show`, `hide`, `step`, `skip` or `pick` line gets some parts automatically. It gets `tally` if it has several servers, and `indexes` if a text mentions nextIndex or matchIndex. It gets `history` if it is not a puzzle, has at most three servers in its `cluster` line, and has a client that reads or that retries a write. A lesson that doesn’t get `history` gets `futures` if one of its `say` lines has the words “random futures”, and the `look` line of its first step names an entry. As soon as a lesson has a `show`, `hide`, `step`, `skip` or `pick` line, it gets none of these four parts automatically, so name the parts that you want in a `show` line.',
     `These parts of the picture are drawn unless you hide them: ${list([...usualParts])}. Every other part is drawn only after a \`show\` line names it.`,
   ],
   lines: [
@@ -301,8 +301,8 @@ const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
     'A lesson with a `goal` line is a puzzle. The learner starts from the cluster as it is at the first `say` line, and chooses what happens next. The lines after that `say` line are your solution. The text of the last `say` line is shown when the learner reaches the goal.',
-    'The goal is a condition on the cluster, such as `S2.role == leader`. The goal can also be to break one of the five properties in the paper’s Figure 3, as in `violated(ElectionSafety)`. The command `raft-playground run` fails on the file unless the goal is true at the end of your solution, and not earlier.',
-    '`par` says how many moves your solution takes, and `moves` limits how many the learner may make. A timeout, a crash, a restart, a client’s command or cutting a link is one move. Delivering any number of messages in a row is also one move, and so is dropping any number in a row.',
+    'The goal is a condition on the cluster, such as `S2.role == leader`. The goal can also be to break one of the five properties in the paper’s Figure 3, as in `violated(ElectionSafety)`. The command `raft-playground run` reports a failure if the goal is not true at the end of your solution, or if it is already true earlier.',
+    '`par` says how many moves your solution takes, and `moves` limits how many the learner may make. A timeout, a crash, a restart, a client’s command or cutting a link is one move. Several deliveries of messages in a row count together as one move, and so do several drops in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
@@ -334,9 +334,9 @@ const recordings: LanguageSection = {
   title: 'Recordings',
   says: [
     'A scenario can contain the recording of a run, so that a lesson can show moments of that run. The recording is compressed text in one or more `recording` lines, which the playground writes when it makes a lesson from your run. These lines may stand anywhere after the `cluster` line.',
-    'A line such as `event 5` puts the cluster into the state after event 5 of the recorded run, with that run’s servers, options and clients. In a lesson, the step with that line plays all events since the previous `event` line. List the recorded run’s servers in the scenario’s `cluster` and `spare` lines too, because `look` and `expect` lines accept only servers that are listed there.',
+    'A line such as `event 5` puts the cluster into the state after event 5 of the recorded run, with that run’s servers, options and clients. If the scenario is a lesson, the learner sees an animation of all events from the previous `event` line up to this one. List the recorded run’s servers in the scenario’s `cluster` and `spare` lines too, because lines such as `expect` accept only servers that are listed there.',
     'After an `event` line, you can go on with ordinary lines, such as `crash S1`. They act on the state after that event, with time paused. If such a line sends a request from a client that the recorded run doesn’t have, open a session for that client with a `register` line first. The next `event` line discards your changes and returns to the recording.',
-    'You can paste several lessons with recordings into one file. Their order then tells which `event` lines belong to which recording: either put every recording below its own `event` lines, or put every recording above them. A further `cluster` line begins another lesson with its own servers. If one lesson uses several recordings, the `event` lines of each recording must be in ascending order, because a lower number could belong to another recording.',
+    'You can paste several lessons with recordings into one file. The position of an `event` line then decides which recording it refers to. So either put every recording below its own `event` lines, or put every recording above its own `event` lines. A further `cluster` line begins another lesson with its own servers. If one lesson uses several recordings, the event numbers must never decrease among the `event` lines of one recording.',
     'The lesson editor and the command `raft-playground run` report an error if it is unclear which recording an `event` line belongs to. They also report an error if a lesson has `event` lines and a leftover recording, to which none of those lines belongs. Despite these errors, a link to the lesson still opens, with a notice, if all its `event` lines belong to the same recording.',
     'A lesson still works after a mail program has wrapped or quoted its lines. Line breaks are ignored inside a recording and inside a text in straight quotation marks, and a `>` at the beginning of a line is ignored too.',
   ],
@@ -361,13 +361,14 @@ const describedOptions = {
     'with `paper`, a leader commits by counting copies only for entries of its own term, as §5.4.2 demands; with `naive`, for any entry',
   sessions: 'a request is executed once, even if it is in the log several times',
   singleFix: 'a leader commits an entry of its own term before it changes the voters',
-  truncateAlways: 'a follower cuts its log after every AppendEntries, even without a conflict',
-  flow: 'flow control: the leader remembers what it has sent to each follower, and limits the unanswered AppendEntries, which are called its window',
+  truncateAlways:
+    'a follower that accepts an AppendEntries deletes all its entries after prevLogIndex before it appends the new ones, even without a conflict',
+  flow: 'flow control: the leader remembers what it has sent to each follower, and limits how many AppendEntries to that follower may be unanswered',
   maxInflight:
     'the most AppendEntries to one follower that may be unanswered at a time, if `flow` is on',
   maxEntries: 'the most entries in one AppendEntries, if `flow` is on; `none` means no limit',
   forward:
-    'a follower answers a read with `mode=readindex` or `mode=lease` itself, after it has asked the leader for the commit index',
+    'if a follower gets a read that has `mode=readindex` or `mode=lease`, it asks the leader for the commit index, and then answers the client itself',
   tail: 'how many of the entries that a new snapshot covers stay in the log, for followers that are slightly behind',
   disk: 'with `auto`, a server’s writes to its disk finish at once; with `hand`, each waits for a `complete` line',
 }
@@ -384,7 +385,7 @@ export const options: LanguageSection = {
   title: 'Options',
   says: [
     'An `opt` line sets options, as in `opt noop=true backtrack=fast`. The list at the end of this section explains the common options, each with its default in parentheses. Several of these defaults differ from those of a new cluster in the sandbox. Four names in the list, `commitRule`, `sessions`, `singleFix` and `truncateAlways`, stand for rules that Raft needs, so changing them can make Raft unsafe.',
-    `An \`opt\` line can also set the other options of the sandbox’s settings: ${list(otherOptions)}. Unless you set them, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, the on/off options among these are off, sizes have no limit, and servers take no snapshots by themselves. Write times in milliseconds. In place of an option’s name, you can write the label that the option has in the settings: \`opt Check quorum=on\`.`,
+    `An \`opt\` line can also set the other options of the sandbox’s settings: ${list(otherOptions)}. By default, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, and reads go through the log. \`checkQuorum\` and \`safeLeases\` are off, sizes have no limit, and servers take no snapshots by themselves. Write times in milliseconds. In place of an option’s name, you can write the label that the option has in the settings: \`opt Check quorum=on\`.`,
     `Each rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. All rules are on by default, and the manual’s page ${rulesPage} explains each of them. The rules are ${list(Object.keys(allRules))}.`,
   ],
   lines: [],
@@ -414,9 +415,9 @@ export const expectations: LanguageSection = {
   title: 'Expectations',
   says: [
     'An `expect` line has one or more checks of the form `KEY=VALUE`, such as `S1.term=2`. In place of `=`, write `!=` to accept any other value, or `<`, `<=`, `>` or `>=` to compare numbers. The value `-` means none, as in `S1.vote=-`. A list is compared as a whole. So if S1 and S2 both lead, `leader` is the list `S1,S2`, and `leader!=S1` holds.',
-    'A crashed server has no key-value store, commit index or other state in memory, so checks of these fail, even with `!=`. For example, `S1.kv.x=nil`, which you can also write as `S1.kv.x=-`, holds if S1 is running and has no value for x, but fails while S1 is down. The term, vote, log and snapshot of a crashed server are read from its disk, including any damage that the `crash` line did. Only after `crash S1 tear` do checks of these fail too, until S1 restarts.',
-    'For the keys `next`, `match`, `pr`, `infl`, `lease` and `timeout`, and for a server’s `leader`, `=-` holds whenever the server has no such value, even if it is down. For example, `S2.next.S1=-` holds if S2 is a follower. Every other check of a value that doesn’t exist fails.',
-    `The key \`violation\` lists which invariants of the paper’s Figure 3 have been broken: ${list(invariantNames)}. The key \`broken\` does the same for the playground’s other invariants: ${list(otherCheckerNames)}. \`VoteOnce\` is the safety rule that the screen calls Terms and Votes. The tenth safety rule, Monotonic Indexes, has no name of its own here, and is listed as \`StateMachineSafety\`.`,
+    'A crashed server has no key-value store, commit index or other state in memory, so checks of these fail, even with `!=`. For example, `S1.kv.x=nil`, which you can also write as `S1.kv.x=-`, holds if S1 is running and has no value for x, but fails while S1 is down. The term, vote, log and snapshot of a crashed server are read from its disk, including any damage that the `crash` line did. The exception is `crash S1 tear`: after that line, checks of S1’s term, vote, log and snapshot fail until S1 restarts.',
+    'Some keys of a server don’t always have a value: `leader`, `next`, `match`, `pr`, `infl`, `lease` and `timeout`, which the list below explains. For these keys, a check with `=-` holds whenever the server has no such value, even if the server is down. For example, `S2.next.S1=-` holds if S2 is a follower. Every other check of a value that doesn’t exist fails.',
+    `The key \`violation\` lists which invariants of the paper’s Figure 3 have been broken: ${list(invariantNames)}. The key \`broken\` does the same for the playground’s other invariants: ${list(otherCheckerNames)}. \`VoteOnce\` is the safety rule that the screen calls Terms and Votes. The playground checks one more invariant, Monotonic Indexes: a running server’s commitIndex and lastApplied never decrease. If Monotonic Indexes breaks, \`violation\` lists \`StateMachineSafety\`.`,
     `The result of a failed request is \`fail:\` and one of these reasons: ${list(failureReasons)}. \`mismatch\` means that a \`cas\` found another value than it expected, \`forgotten\` that the servers no longer have the result of a retried request, and \`expired\` that the client has no session.`,
     'The list after the example has every key, each with a sample value. In the keys that begin with a server’s name, “it” is that server. The names after “also” are other spellings: `S1.state` is the same as `S1.role`.',
   ],
@@ -437,7 +438,7 @@ const details: LanguageSection = {
   says: [
     'A leader sends AppendEntries when it is elected, when it appends an entry, when a follower has refused AppendEntries or confirmed a snapshot, when a read with `mode=readindex` arrives, and at an `hb` line. A leader sends nothing just because its commit index has risen: followers learn the new index from the next AppendEntries.',
     'If the option `flow` is off, each AppendEntries has all entries from the follower’s nextIndex on, even those that were sent before. If `flow` is on and the logs are known to match, the leader raises nextIndex as soon as it sends entries, without waiting for the answer.',
-    'For 150 ms (the shortest election timeout) after a server has received AppendEntries or InstallSnapshot from the leader of its current term, it refuses pre-votes. With the option `sticky`, it also ignores RequestVote during that time. A restart ends this waiting time. A restart also resets the server’s commit index to the last index in its snapshot, or to 0 if it has none.',
+    'For 150 ms (the shortest election timeout) after a server has received AppendEntries or InstallSnapshot from the leader of its current term, it refuses pre-votes. With the option `sticky`, it also ignores RequestVote during that time. A server that restarts during those 150 ms no longer refuses or ignores these requests. A restart also resets the server’s commit index to the last index in its snapshot, or to 0 if it has none.',
     'If a client’s request goes to a server that doesn’t lead, the result is `redirect:S2` if that server takes S2 for the leader, or `redirect:?` if it knows no leader. A server that is down doesn’t answer. If a leader steps down or crashes, the writes that it has not answered keep the result `pending` for ever, and the reads that it has not answered fail with `lost-leadership`. While a leader is handing over its leadership, new writes fail with `transferring`.',
     'A leader’s lease is the time in which it answers reads with `mode=lease` without asking the other servers. The lease lasts for 150 ms from the moment when the leader sent the latest round of heartbeats that a majority has answered.',
   ],
@@ -450,7 +451,9 @@ const spellings: LanguageSection = {
   says: [
     'Upper and lower case matter only in the keys and values of the store, in quoted texts, and in the names that you give to requests and marks. The lines of backticks around a Markdown code block are ignored, and so are invisible characters, so you can paste a scenario from a web page or a chat.',
     'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks.',
-    `Each of these words can replace the keyword in parentheses: ${Object.entries(keywordAliases)
+    `Some keywords have a second name. In this list, the usual keyword is in parentheses: ${Object.entries(
+      keywordAliases,
+    )
       .map(([alias, keyword]) => `\`${alias}\` (${keyword})`)
       .join(', ')}.`,
   ],
@@ -503,7 +506,7 @@ export const language: readonly LanguageSection[] = [
     title: 'Mistakes',
     says: [
       'The syntax of the whole file is checked before its first line runs. Each mistake is reported with its line and column. The lesson editor also plays all steps of a lesson, and lists the lines that fail when they run.',
-      'If a line can’t be carried out, such as a `deliver` line that matches no message, the scenario stops there and reports the reason. In three cases, the scenario continues instead: if a leader refuses a membership change, which you can check with `expect conf=`; if a `hold` line matches no message; and if a line fires a timer of a server that is down or has no such timer, as with `hb` for a follower.',
+      'If a line can’t be carried out, such as a `deliver` line that matches no message, the scenario stops there and reports the reason. In three cases, the scenario continues instead. The first is a membership change that the leader refuses, which you can check with `expect conf=`. The second is a `hold` line that matches no message. The third is a line that fires a timer that isn’t running, such as `timeout` for a server that is down, or `hb` for a follower.',
       'A file has at most 256 KiB and 5,000 lines, and a line has at most 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],
     lines: [],
