@@ -27,7 +27,7 @@ export const parameters = {
   },
   server: {
     in: 'query',
-    does: 'The only server to ask, such as S1. Without it, the leader is found.',
+    does: 'The server to send the request to, such as S1. A follower may redirect it. Without it, the leader is found.',
     schema: { type: 'string' },
   },
   from: {
