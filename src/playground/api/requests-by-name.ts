@@ -26,9 +26,10 @@ export interface Commands<Answer, Server = string> {
   /**
    * Reads the key. The answer is its value, or null if it has none. `mode` says how the read is served. With
    * `readIndex`, the leader first confirms with a majority that it still leads. With `lease`, the leader skips that
-   * confirmation if it has recently heard from a majority and the option `sticky` is on. With `log`, the read goes
-   * through the log like a write. With `local`, the server answers from its own values, which may be stale. Without
-   * `mode`, the cluster's option `reads` chooses among these four.
+   * confirmation if it has recently heard from a majority. While the option `safeLeases` is on, as in a new cluster,
+   * it does so only if `sticky` is on too. With `log`, the read goes through the log like a write. With `local`, the
+   * server answers from its own values, which may be stale. Without `mode`, the cluster's option `reads` chooses among
+   * these four.
    */
   get(key: string, server?: Server, mode?: Field<'get', 'mode'>): Promise<Answer>
   /**
