@@ -1,9 +1,11 @@
-import { useMemo } from 'react'
+import { useEffect, useMemo } from 'react'
 
 import { shownBranch } from '../../../playground/store/debug-store'
 import { BackAndNext } from '../../controls/time/BackAndNext'
 import { StepSlider } from '../../controls/time/StepSlider'
 import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
 import { useSpokenSentence } from '../../parts/use-spoken'
 import { StepContext } from '../../picture/layout/stage-context'
 import { viewOf } from '../../picture/slide/SlidePicture'
@@ -28,7 +30,7 @@ interface DemoPanelProps {
 }
 
 function DemoPanel({ opened, options }: DemoPanelProps) {
-  const { cluster, viewStore } = useStores()
+  const { viewStore } = useStores()
   const position = useMemo(() => demoPosition(viewStore, opened), [viewStore, opened])
   const { player, keys, spec, step, isSlide, ...slide } = useDemoSlide(opened, position)
   const { index, phase, isAuto } = usePlayerState(player)
@@ -37,17 +39,12 @@ function DemoPanel({ opened, options }: DemoPanelProps) {
   const { ofEvent, ...commands } = useRunCommands()
   const sentence = (isSlide ? null : ofEvent) ?? slide.sentence
   useSpokenSentence(sentence, { isRunning: false, skipsFirst: true })
-  async function goTo(event: number): Promise<void> {
-    await player.stop()
-    // Another ending shares its earlier events with the first one, whose slides tell them.
-    const isShared = event <= shownBranch(cluster.state()).base
-    commands.goTo(event, { branch: isShared ? opened.branches[0] : undefined })
-  }
+  useFirstEnding(opened, phase === 'ready')
   const frame: FramePlayer = {
     ...commands,
     text: sentence,
     isPlaying: isAuto && (!isLast || phase !== 'ready'),
-    goTo: (event) => void goTo(event),
+    goTo: (event) => void player.stop().then(() => commands.goTo(event)),
     move: (to) => void player.stop().then(() => commands.move(to)),
     play() {
       if (isLast) player.goTo(1)
@@ -83,4 +80,17 @@ function DemoPanel({ opened, options }: DemoPanelProps) {
       </FramePanel>
     </StepContext>
   )
+}
+
+/** Another ending shares its earlier events with the first one, whose slides tell them. A move to such an event returns there. */
+function useFirstEnding({ branches: [first] }: OpenedDemo, isResting: boolean): void {
+  const { cluster, debugStore } = useStores()
+  const { run } = useRequest('notice')
+  const shared = useFrameStore(debugStore, (state) => {
+    const event = state.moment?.event ?? Infinity
+    return state.shown !== first && event < shownBranch(state).base ? event : null
+  })
+  useEffect(() => {
+    if (isResting && shared !== null) run(() => cluster.goTo(shared, first))
+  }, [cluster, run, isResting, shared, first])
 }

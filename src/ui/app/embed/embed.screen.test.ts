@@ -257,7 +257,7 @@ describe('a demo in a frame', () => {
     expect(frame.cluster.state().moment?.event).toBeGreaterThan(slides[2]?.step ?? Infinity)
   })
 
-  it('returns to its first slide from another ending, for a page that asks for the first event', async () => {
+  it('returns from another ending to the slides of the first, if the page goes back that far', async () => {
     const { slides, frame } = await openDemo('figure-8')
     await frame.reports({ ...slides[0] })
     await frame.user.keyboard('{End}')
@@ -265,6 +265,15 @@ describe('a demo in a frame', () => {
     frame.send({ raft: 'goTo', step: 1 })
     await frame.reports({ step: 1 })
     await waitFor(() => expect(stepRow()).toContain('| 1 of'))
+
+    await frame.user.keyboard('{End}')
+    await frame.reports({ ...slides.at(-1) })
+    const { base } = shownBranch(frame.cluster.state())
+    expect(base).toBe(slides[3]?.step)
+    frame.send({ raft: 'goTo', step: base })
+    await frame.reports({ step: base })
+    frame.send({ raft: 'previous' })
+    await waitFor(() => expect(stepRow()).toContain('| 3 of'))
   })
 
   it('is a run without slides if its address names a panel', async () => {

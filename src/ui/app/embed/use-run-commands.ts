@@ -12,15 +12,8 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import type { FramePlayer } from './use-frame'
 
-interface Way {
-  /** Whether the event is asked for as a step of the story, and so has that step's sentence. */
-  readonly isStep?: boolean
-  /** By default, the one that is shown. */
-  readonly branch?: string | undefined
-}
-
 interface RunCommands extends Pick<FramePlayer, 'step' | 'steps' | 'story' | 'move'> {
-  goTo(event: number, way?: Way): void
+  goTo(event: number, unit?: 'event' | 'step'): void
   /** A page or a key that moves by single events expects their sentences. Null after any other move. */
   readonly ofEvent: string | null
 }
@@ -54,9 +47,9 @@ export function useRunCommands(): RunCommands {
     story: { storyStep: current + 1, storySteps: steps.length },
     ofEvent,
     move,
-    goTo(to, { isStep = false, branch } = {}) {
-      setByEvent(!isStep)
-      run(() => cluster.goTo(to, branch))
+    goTo(to, unit = 'event') {
+      setByEvent(unit === 'event')
+      run(() => cluster.goTo(to))
     },
   }
 }
