@@ -14,14 +14,7 @@ import staleRead from '../../../playground/testing/stale-read.link.txt?raw'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
 import { all, find, one, seesTexts } from '../testing/read-page'
-import {
-  clickStep,
-  openSlides,
-  says,
-  setReducedMotion,
-  shortLesson,
-  stepRow,
-} from '../testing/slides'
+import { clickStep, openSlides, says, shortLesson, stepRow } from '../testing/slides'
 import { embedOptions } from './embed-options'
 import type { FrameMessage } from './frame-messages'
 import { Embed } from './open-embed'
@@ -221,10 +214,7 @@ describe('a lesson in a frame', () => {
 describe('a demo in a frame', () => {
   async function openDemo(name: string, query = '') {
     const { deck } = await makeDemoDeck(findDemo(name) ?? expect.unreachable())
-    const slides = deck.slides.map(({ sentence, point }) => ({
-      text: sentence,
-      step: point?.event,
-    }))
+    const slides = deck.slides.map(({ sentence }, i) => ({ text: sentence, step: i + 1 }))
     return { slides, frame: await openFrame(`?embed&start=first#/demo/${name}${query}`) }
   }
 
@@ -243,37 +233,17 @@ describe('a demo in a frame', () => {
     await frame.reports({ isPlaying: false })
   })
 
-  it('counts events for the page around it, also during a motion, and follows', async () => {
-    const { slides, frame } = await openDemo('election')
-    await frame.reports({ ...slides[0] })
-    setReducedMotion(false)
-    await frame.press('Next')
-    await one('[data-sentence][aria-busy=true]')
-    frame.send({ raft: 'goTo', step: slides[3]?.step })
-    await frame.reports({ ...slides[3] })
-    expect(stepRow()).toContain('| 4 of')
-    frame.send({ raft: 'previous' })
-    await waitFor(() => expect(stepRow()).toContain('| 3 of'))
-    expect(frame.cluster.state().moment?.event).toBeGreaterThan(slides[2]?.step ?? Infinity)
-  })
-
-  it('returns from another ending to the slides of the first, if the page goes back that far', async () => {
+  it('has the same steps for the page around it, also in its second ending', async () => {
     const { slides, frame } = await openDemo('figure-8')
-    await frame.reports({ ...slides[0] })
-    await frame.user.keyboard('{End}')
-    await frame.reports({ ...slides.at(-1) })
+    const steps = slides.length
+    for (const slide of slides) {
+      await frame.reports({ ...slide, steps, position: slide.step, positions: steps })
+      expect(stepRow()).toContain(`| ${slide.step} of ${steps} |`)
+      frame.send({ raft: 'nextStep' })
+    }
     frame.send({ raft: 'goTo', step: 1 })
-    await frame.reports({ step: 1 })
-    await waitFor(() => expect(stepRow()).toContain('| 1 of'))
-
-    await frame.user.keyboard('{End}')
-    await frame.reports({ ...slides.at(-1) })
-    const { base } = shownBranch(frame.cluster.state())
-    expect(base).toBe(slides[3]?.step)
-    frame.send({ raft: 'goTo', step: base })
-    await frame.reports({ step: base })
-    frame.send({ raft: 'previous' })
-    await waitFor(() => expect(stepRow()).toContain('| 3 of'))
+    await frame.reports({ ...slides[0] })
+    await says(slides[0]?.text ?? 'the question')
   })
 
   it('is a run without slides if its address names a panel', async () => {

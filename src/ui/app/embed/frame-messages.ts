@@ -15,7 +15,7 @@ const commandSchema = v.variant('raft', [
 
 type FrameCommand = v.InferOutput<typeof commandSchema>
 
-/** What only a lesson's frame reports. */
+/** What only the frame of a lesson or a demo reports. */
 export interface LessonStepState {
   /** These two equal `step` and `steps`. */
   readonly position: number

@@ -7,5 +7,5 @@ export interface OpenedRule extends OpenedDeck {
   readonly title: string
 }
 
-/** The rule of each page that has opened one. */
+/** The rule of each page that has opened one. It is not in `RuleBand.tsx`, so that the sandbox can look here without loading the player. */
 export const openedRules = new WeakMap<Debugger, OpenedRule>()
