@@ -31,13 +31,15 @@ function DemoPanel({ opened, options }: DemoPanelProps) {
   const position = useMemo(() => demoPosition(viewStore, opened), [viewStore, opened])
   const { player, keys, spec, step, sentence } = useDemoSlide(opened, position)
   const state = usePlayerState(player)
-  const { index, phase } = state
+  const { index, phase, isAuto } = state
   const { length } = player.deck.slides
   const isLast = index === length - 1
   useSpokenSentence(sentence, { isRunning: false, skipsFirst: true })
   const commands = deckCommands(player, state)
   const frame: FramePlayer = {
     ...commands,
+    // Until the last slide stands still, the button must pause, and not begin again.
+    isPlaying: isAuto && (!isLast || phase !== 'ready'),
     play() {
       if (isLast) player.goTo(1)
       commands.play()
