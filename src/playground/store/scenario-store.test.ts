@@ -1,5 +1,6 @@
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
 
+import { lessonFiles, readLesson } from '../../course/lesson/course'
 import { stubStorage, type FakeStorage } from '../../runtime/storage/testing/fake-storage'
 
 let storage: FakeStorage
@@ -222,4 +223,9 @@ describe('the drafts of other tabs', () => {
     expect(first.allDrafts(first.state())).toMatchObject([{ text: 'new' }])
     expect([...storage.local.keys()]).toEqual(['raft-scenario/second'])
   })
+})
+
+it('finds the title of each lesson of the course without parsing it', async () => {
+  const { scenarioTitle } = await reload()
+  expect(lessonFiles.map(scenarioTitle)).toEqual(lessonFiles.map((file) => readLesson(file).title))
 })

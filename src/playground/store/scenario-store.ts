@@ -49,14 +49,17 @@ export function lessonDrafts(state: ScenarioText): readonly Draft[] {
   return typed.filter((draft) => /^[ \t]*say\s/mu.test(draft.text))
 }
 
-/** A draft's title, or else its name. The text isn't parsed, because a draft may have errors. */
-export function draftTitle({ name, text }: Draft): string {
+/**
+ * A scenario's title, or else its name. The text isn't parsed, because a draft may have errors, and a menu of the whole
+ * course would wait for all of its lessons.
+ */
+export function scenarioTitle({ name, text }: Draft): string {
   return /^[ \t]*title[ \t]+"([^"\n]+)"/mu.exec(text)?.[1] ?? name
 }
 
 /** What a list calls a draft. The length tells apart those with the same title. */
 export function draftLabel(draft: Draft): string {
-  return `${draftTitle(draft)}, ${count(linesOf(draft.text).length, 'line')}`
+  return `${scenarioTitle(draft)}, ${count(linesOf(draft.text).length, 'line')}`
 }
 
 /**

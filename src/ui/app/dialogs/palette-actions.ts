@@ -1,11 +1,12 @@
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { lessonFiles, readLesson, type LessonFile } from '../../../course/lesson/course'
+import { lessonFiles, type LessonFile } from '../../../course/lesson/course'
 import { demos, type Demo } from '../../../playground/demos/demos'
 import { boardLink } from '../../../runtime/board/board-link'
 import { exampleBoards } from '../../../runtime/board/examples'
 import type { SetBreakpoint } from '../../../runtime/recording/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
+import { scenarioTitle } from '../../../playground/store/scenario-store'
 import { demoLink, lessonPage, tracePage, workshopPage, type PageName } from '../../../route'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
@@ -143,7 +144,7 @@ const searchOnlyWords: SearchWords<typeof searchOnly> = {
 
 /** This is not in the table, because every page with keys would then download all lessons. */
 const openLesson: Action<LessonFile> = {
-  label: (file) => `Lesson: ${readLesson(file).title}`,
+  label: (file) => `Lesson: ${scenarioTitle(file)}`,
   run: ({ viewStore }, file) => navigate(viewStore, lessonPage(file.name)),
 }
 

@@ -1,15 +1,15 @@
 import { useRef, useState } from 'react'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { chapters, lessonFiles, readLesson } from '../../../course/lesson/course'
+import { chapters, lessonFiles } from '../../../course/lesson/course'
 import {
   allDrafts,
   draftLabel,
-  draftTitle,
   openDraft,
   openScenario,
   openScenarioFile,
   scenarioStore,
+  scenarioTitle,
   type Draft,
 } from '../../../playground/store/scenario-store'
 import { FilePicker } from '../../parts/files/FilePicker'
@@ -59,7 +59,7 @@ export function ScenarioFiles() {
         <WriteRun attempt={attempt} />
         {latest !== undefined && (
           <button type="button" className={controls.small} onClick={() => openDraft(latest)}>
-            My draft of {draftTitle(latest)}
+            My draft of {scenarioTitle(latest)}
           </button>
         )}
       </div>
@@ -72,12 +72,6 @@ interface Attempting {
   /** Does something, and shows why it failed. */
   readonly attempt: (what: () => Promise<void>) => void
 }
-
-/** Made once, because a title takes the parsing of its lesson, and the menu is drawn at each keystroke. */
-const examples = chapters.map(({ title, files }) => ({
-  title,
-  lessons: files.map((file) => ({ name: file.name, title: readLesson(file).title })),
-}))
 
 function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
   return (
@@ -95,11 +89,11 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
       <option value="" disabled>
         Examples
       </option>
-      {examples.map(({ title, lessons }) => (
+      {chapters.map(({ title, files }) => (
         <optgroup key={title} label={title}>
-          {lessons.map((lesson) => (
+          {files.map((lesson) => (
             <option key={lesson.name} value={lesson.name}>
-              {lesson.title}
+              {scenarioTitle(lesson)}
             </option>
           ))}
         </optgroup>
