@@ -9,12 +9,13 @@ interface MenuButtonProps {
   /** The name of the menu, and the text of its button unless `text` is given. */
   readonly name: string
   readonly text?: string
+  readonly onOpen?: () => void
   /** `MenuItem`s and `<hr>`s. They are drawn only while the menu is open. */
   readonly children: ReactNode
 }
 
 /** A button that opens a short menu, as a native popover. Choosing an item closes it. */
-export function MenuButton({ name, text, children }: MenuButtonProps) {
+export function MenuButton({ name, text, onOpen, children }: MenuButtonProps) {
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
   const [isOpen, setOpen] = useState(false)
@@ -31,6 +32,7 @@ export function MenuButton({ name, text, children }: MenuButtonProps) {
         popoverTarget={isOpen ? id : undefined}
         onClick={(event) => {
           event.preventDefault()
+          if (!isOpen) onOpen?.()
           setOpen(!isOpen)
         }}
       >

@@ -21,6 +21,7 @@ import { SafetyVerdict } from '../../controls/verdicts/Verdicts'
 import { Tools } from '../sandbox/Tools'
 import { DemoLesson, LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
+import { LazySpaceTime } from '../views/lazy-space-time'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
 import { ScreenTitle } from './ScreenTitle'
@@ -28,7 +29,6 @@ import { StageBar } from './StageBar'
 import { StopPresenting } from './StopPresenting'
 import { useSheet } from './use-sheet'
 
-const SpaceTime = lazy(async () => (await import('../views/SpaceTime')).SpaceTime)
 const HistoryView = lazy(async () => (await import('../views/HistoryView')).HistoryView)
 const CompareView = lazy(async () => (await import('../compare/CompareView')).CompareView)
 const ChaosSummary = lazy(async () => (await import('../chaos/ChaosReport')).ChaosSummary)
@@ -82,7 +82,7 @@ function Parts() {
         <div className={styles.stage} data-shown-view>
           <Region key={view} name="This view">
             {view === 'ring' && <Stage />}
-            {view === 'space' && <SpaceTime />}
+            {view === 'space' && <LazySpaceTime />}
             {view === 'history' && <HistoryView />}
             {view === 'compare' && <CompareView />}
           </Region>

@@ -4,6 +4,7 @@ import { MenuButton, MenuItem } from '../../parts/menu/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { SandboxFaults } from '../stage/SandboxFaults'
+import { LazySpaceTime } from '../views/lazy-space-time'
 import styles from './Screen.module.css'
 import type { Sheet } from './use-sheet'
 
@@ -46,7 +47,7 @@ function ViewMenu() {
   const shown = useFrameStore(viewStore, (state) => state.stage)
   const hasBranches = useFrameStore(debugStore, (state) => listedBranches(state).length > 1)
   return (
-    <MenuButton name="View" text={viewWords[shown]}>
+    <MenuButton name="View" text={viewWords[shown]} onOpen={() => void LazySpaceTime.preload()}>
       {views.map((view) => (
         <MenuItem
           key={view}

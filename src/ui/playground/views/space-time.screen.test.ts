@@ -10,11 +10,17 @@ import { causalityOf, causesOf, effectsOf } from '../../picture/space-time/causa
 import { spaceTimeOf } from '../../picture/space-time/space-time'
 
 let stores: OpenedApp
+/** What the line above the diagram has said since the view was opened. */
+let summaries: Set<string>
 
 /** The example with a failover: the leader crashes, another server is elected, and the first one returns. */
 beforeEach(async () => {
+  summaries = new Set()
+  const observer = new MutationObserver(() => summaries.add(summary()))
+  observer.observe(document.body, { childList: true, characterData: true, subtree: true })
   stores = await openPicture(failover, createElement(SpaceTime))
   await waitFor(() => expect(points().length).toBeGreaterThan(5))
+  observer.disconnect()
 })
 
 function all<E extends Element>(selector: string): readonly E[] {
@@ -60,6 +66,10 @@ async function stepsNow() {
 }
 
 describe('the space-time view', () => {
+  it('says nothing about the events until it has read them', () => {
+    expect([...summaries]).toEqual(['', expect.stringMatching(/^Events \d+ to \d+/u)])
+  })
+
   it('has a lane for each server, and names every point by what happened', () => {
     const texts = all('svg text').map(({ textContent }) => textContent)
     expect(texts).toEqual(expect.arrayContaining(['S1', 'S2', 'S3']))
