@@ -4,7 +4,7 @@ import type { Values } from '../core/kv/execute'
 import { definitionOf, type Operation } from '../core/kv/operation'
 import { emptyStore, type Store } from '../core/kv/store'
 import { get } from '../core/lib/persistent-map'
-import { sortedJson } from '../core/lib/sorted-json'
+import { digest } from '../core/lib/digest'
 import {
   addressOf,
   type ClientOutcome,
@@ -218,7 +218,7 @@ function commandsUnderWay(first: World, { undecided }: InitialState): readonly I
       const session = request.type === 'command' ? request.session : null
       commands.push({ type: 'invoked', client, serial, operation, session })
     }
-  return [...new Map(commands.map((command) => [textOf(command), command])).values()]
+  return [...new Map(commands.map((command) => [keyOf(command), command])).values()]
 }
 
 /** Adds the writes that were under way when the run began. A read from before may rightly see older values. */
@@ -295,6 +295,6 @@ function idOf({ client, serial }: RequestId): string {
 }
 
 /** The logs that a scenario declares may hold different commands under one serial number. */
-function textOf(invoked: Invoked): string {
-  return `${idOf(invoked)} ${sortedJson(invoked.operation)}`
+function keyOf(invoked: Invoked): string {
+  return `${idOf(invoked)} ${digest(invoked.operation)}`
 }

@@ -58,9 +58,10 @@ export function shortened(text: string): string {
   return ellipsize(start, longest, longest - 1)
 }
 
-/** Quotes a text that contains spaces or is empty. */
+/** Shortens a text, and quotes it if what is left contains spaces or is empty. */
 export function quoted(text: string): string {
-  return text === '' || /\s/.test(text) ? `“${shortened(text)}”` : shortened(text)
+  const short = shortened(text)
+  return short === '' || /\s/.test(short) ? `“${short}”` : short
 }
 
 /** World time per real time: `1/20×`. */

@@ -1,4 +1,4 @@
-import { digest } from '../../../core/lib/digest'
+import { entryDigest } from '../../../core/invariants/entry-digest'
 import {
   currentConfiguration,
   entryAt,
@@ -21,7 +21,10 @@ import { isQuorumWeak, votersWhere } from './reach'
 export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies {
   // A term with two leaders has different entries at one index.
   const own = entryAt(raft.log, entry.index)
-  const isSame = (log: Log) => digest(entryAt(log, entry.index) ?? own) === digest(own)
+  function isSame(log: Log): boolean {
+    const other = entryAt(log, entry.index)
+    return other === undefined || (own !== undefined && entryDigest(other) === entryDigest(own))
+  }
   return copiesAmong(world, currentConfiguration(raft), entry, isSame)
 }
 
