@@ -26,11 +26,6 @@ test('a clicker goes through a demo, and one button returns from a “what if”
   await expect(raft.page).toHaveURL(/#\/demo\/split-vote\/3$/u)
   await view.press('PageDown')
   await view.expectSlide(/^Each server has one vote in a term/u)
-
-  await view.pageLink('All demos').click()
-  await view.pageLink('Sandbox').click()
-  await expect(view.button('Present')).toBeVisible()
-  await expect(view.servers).toHaveCount(5)
 })
 
 test('the way back from a “what if” survives reloads, also while it is being reopened', async ({

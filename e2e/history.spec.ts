@@ -7,6 +7,8 @@ test('histories of files are judged beside the own cluster', async ({ raft, shar
 
   await test.step('a dropped history is judged or refused, and the cluster goes on', async () => {
     await raft.put('x', 'mine')
+    // Time still runs, but the servers leave the processor to the lab.
+    await raft.setSpeed(0.1)
     await share.drop({ name: 'half.txt', text: '0 :invoke :write 1\n1 :ok :read 1' })
     await expect(history.problem).toContainText(/line 2.*returns without a call/i)
     await share.drop({ name: 'zero', text: '0 :invoke :read nil\n0 :ok :read 0' })

@@ -11,6 +11,8 @@ test('over plain http from another machine, a second tab leaves the cluster alon
   await raft.visit(address)
   await raft.openedWithLeader()
   await raft.put('x', 'of the first tab')
+  // Time still runs, but the servers leave the processor to the second tab.
+  await raft.setSpeed(0.1)
 
   await otherTab.visit(address)
   await expect(otherTab.screen.text('This cluster runs in another tab.')).toBeVisible()
@@ -34,6 +36,7 @@ test('two copies of the site on one host have a cluster each', async ({
   await raft.put('title', 'of the site')
 
   // Two clusters in real time can starve each other on a busy machine.
+  await raft.setSpeed(0.1)
   await otherTab.visit(`${preview.slice(0, -1)}?speed=0.25`)
   await otherTab.openedWithLeader()
   expect(await otherTab.get('title')).toMatchObject({ reply: { value: null } })
@@ -46,7 +49,7 @@ test('two copies of the site on one host have a cluster each', async ({
 
 test('an open page takes no code from elsewhere', async ({ raft, hosting }) => {
   await test.step('a new version of the site, or no network, takes nothing away from an open page', async () => {
-    await raft.openWithLeader()
+    await raft.open()
     await hosting.untilAllIsLoaded(raft.page)
     await hosting.remove('**')
 

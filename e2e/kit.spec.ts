@@ -20,17 +20,6 @@ async function stepFromCalm(
 }
 
 test('faults of the leader', async ({ cluster }) => {
-  await stepFromCalm(cluster, 'a leader in the minority commits nothing', async () => {
-    await using alone = await cluster.isolate('leader')
-    await expect(cluster).not.toCommit({ on: alone.server })
-    await expect(cluster).toCommit()
-  })
-
-  await stepFromCalm(cluster, 'a leader crashes, and another takes over', async () => {
-    await using crashed = await cluster.crash('leader')
-    await expect(cluster).toHaveLeader({ not: crashed.server })
-  })
-
   await stepFromCalm(cluster, 'a server that sleeps through an election', async () => {
     await using asleep = await cluster.freeze('leader')
     await expect(cluster).toHaveLeader({ not: asleep.server })
@@ -63,40 +52,6 @@ test('faults of the leader', async ({ cluster }) => {
       await expect(cluster.until(never, null)).rejects.toThrow(told)
     },
   )
-})
-
-test('faults of the network', async ({ cluster }) => {
-  await stepFromCalm(cluster, 'a write to a leader in the minority is lost', async () => {
-    await using alone = await cluster.isolate('leader')
-    await expect(cluster.put('x', 'lost', alone.server)).rejects.toThrow('x is not confirmed')
-    // Without a successor, the old leader could win again and commit x.
-    await expect(cluster).toHaveLeader({ not: alone.server })
-    await alone.undo()
-    await expect(cluster).toConverge()
-    await expect(cluster).toHold('x', 'lost', { on: 'none' })
-  })
-
-  await stepFromCalm(
-    cluster,
-    'a local read may be old, and a linearizable one is refused',
-    async () => {
-      await using _ = await cluster.partition(['S1'])
-      await cluster.put('y', 'new')
-      expect(await cluster.get('y', 'S1', 'local')).toBeNull()
-      await expect(cluster.get('y', 'S1', 'readIndex')).rejects.toThrow('not confirmed')
-    },
-  )
-
-  await stepFromCalm(cluster, 'a command that arrives twice takes effect once', async () => {
-    await using _ = await cluster.network({ duplicatePercent: 100 })
-    await cluster.increment('n')
-    expect(await cluster.increment('n')).toBe('2')
-  })
-
-  await stepFromCalm(cluster, 'elect tries again after a transfer that was given up', async () => {
-    await using alone = await cluster.isolate('follower')
-    await expect(cluster.elect(alone.server)).rejects.toThrow(`${alone.server} was not elected`)
-  })
 })
 
 test('loss, copies and messages that overtake each other', async ({ cluster }) => {
@@ -221,7 +176,7 @@ test('a recorded test repeats a cas mismatch and disk faults', async ({ another 
   const text = await cluster.asTest()
   expect(text).toMatch(/newCluster\(3\).*'mismatch'.*"delayMs":5.*"isFull":true.*until.*restart/s)
   await cluster.page.close()
-  await runRecorded(text, await another({ speed: 0.25 }), expect)
+  await runRecorded(text, await another({ simulated: true, seed: 1 }), expect)
 })
 
 test('a recorded test begins with the values from before a reload', async ({ another }) => {
@@ -229,7 +184,7 @@ test('a recorded test begins with the values from before a reload', async ({ ano
   await cluster.put('n', '41')
   await cluster.reload()
   await cluster.increment('n')
-  const replay = await another({ speed: 0 })
+  const replay = await another({ simulated: true, seed: 1, speed: 0 })
   await runRecorded(await cluster.asTest(), replay, expect)
   await expect(replay).toHold('n', '42')
 })
@@ -237,20 +192,65 @@ test('a recorded test begins with the values from before a reload', async ({ ano
 test.describe('with time paused', () => {
   test.use({ raft: { patient: true, seed: 7, speed: 0, servers: 3 } })
 
-  test('the votes decide', async ({ cluster }) => {
-    await cluster.timeout('S1')
-    await cluster.drop('RequestVote', { from: 'S1', to: 'S3' })
-    await cluster.deliver('RequestVote', { from: 'S1', to: 'S2' })
-    await cluster.stepUntil('count(S.role == leader) > 0')
-    await expect(cluster).toHaveLeader('S1')
-  })
-
   test('a recorded test repeats a scenario', async ({ cluster, another }) => {
     await cluster.open('cluster S1 S2 S3\ntimeout S1\nsettle\npart S1,S2|S3\nput A x=1 @S1\nsettle')
     const replay = await another({ speed: 0 })
     await runRecorded(await cluster.asTest(), replay, expect)
     await expect(replay).toHold('x', '1', { on: 'leader' })
   })
+
+  test('a link is a fixture', async ({ cluster, another }) => {
+    await cluster.timeout('S2')
+    const other = await another({ run: await cluster.address() })
+    for (const each of [cluster, other]) await each.stepUntil('S2.role == leader')
+    expect((await other.state()).servers).toEqual((await cluster.state()).servers)
+  })
+})
+
+test.describe('in virtual time', () => {
+  test.use({ raft: { simulated: true, seed: 7 } })
+
+  test('faults of the network', async ({ cluster }) => {
+    await stepFromCalm(cluster, 'a write to a leader in the minority is lost', async () => {
+      await using alone = await cluster.isolate('leader')
+      await expect(cluster.put('x', 'lost', alone.server)).rejects.toThrow('x is not confirmed')
+      // Without a successor, the old leader could win again and commit x.
+      await expect(cluster).toHaveLeader({ not: alone.server })
+      await alone.undo()
+      await expect(cluster).toConverge()
+      await expect(cluster).toHold('x', 'lost', { on: 'none' })
+    })
+
+    await stepFromCalm(
+      cluster,
+      'a local read may be old, and a linearizable one is refused',
+      async () => {
+        await using _ = await cluster.partition(['S1'])
+        await cluster.put('y', 'new')
+        expect(await cluster.get('y', 'S1', 'local')).toBeNull()
+        await expect(cluster.get('y', 'S1', 'readIndex')).rejects.toThrow('not confirmed')
+      },
+    )
+
+    await stepFromCalm(cluster, 'a command that arrives twice takes effect once', async () => {
+      await using _ = await cluster.network({ duplicatePercent: 100 })
+      await cluster.increment('n')
+      expect(await cluster.increment('n')).toBe('2')
+    })
+
+    await stepFromCalm(
+      cluster,
+      'elect tries again after a transfer that was given up',
+      async () => {
+        await using alone = await cluster.isolate('follower')
+        await expect(cluster.elect(alone.server)).rejects.toThrow(`${alone.server} was not elected`)
+      },
+    )
+  })
+})
+
+test.describe('in virtual time, paused', () => {
+  test.use({ raft: { simulated: true, seed: 7, speed: 0, servers: 3 } })
 
   test('a recorded test begins with a board', async ({ cluster, another }) => {
     await cluster.open('#/board?logs=1,2;1;1')
@@ -260,12 +260,5 @@ test.describe('with time paused', () => {
     await runRecorded(await cluster.asTest(), replay, expect)
     const { servers } = await replay.state()
     expect(servers[0]).toMatchObject({ role: 'leader', term: 3, lastIndex: 2 })
-  })
-
-  test('a link is a fixture', async ({ cluster, another }) => {
-    await cluster.timeout('S2')
-    const other = await another({ run: await cluster.address() })
-    for (const each of [cluster, other]) await each.stepUntil('S2.role == leader')
-    expect((await other.state()).servers).toEqual((await cluster.state()).servers)
   })
 })

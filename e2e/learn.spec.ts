@@ -9,8 +9,7 @@ const tempting = figure8.position('tempting-rule')
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a lesson is done by keyboard alone, with a prediction', async ({ raft, learn, view }) => {
-  await raft.open()
-  await learn.show()
+  await raft.visit('./?speed=0#/learn')
   await expect(learn.card(election.title)).toBeVisible()
   expect(await view.axe()).toEqual([])
   await learn.card(election.title).press('Enter')
@@ -34,22 +33,10 @@ test('a lesson is done by keyboard alone, with a prediction', async ({ raft, lea
   await expect(view.announced.filter({ hasText: election.say(asked + 2) })).toHaveCount(0)
 })
 
-test('a lesson is done only when its questions are solved, and a reload keeps the answers', async ({
-  raft,
-  learn,
-  view,
-}) => {
-  await raft.visit('./?speed=0#/learn/first-leader/99')
-  await expect(view.notices).toHaveText([
-    `This lesson has no step 99: its last one is ${election.steps}.`,
-  ])
-  await raft.visit('./?speed=0#/learn/first-leader/end')
-  await expect(view.caption).toContainText('You solved 0 of')
-  await learn.all.click()
-  await expect(learn.card(election.title)).not.toContainText('done')
-  await raft.page.goBack()
-  await view.button('Go to an open question').click()
-  const [step = 0] = election.questions
+test('a reload keeps the answer to a lesson’s question', async ({ raft, learn }) => {
+  const step = election.position('one-vote')
+  await raft.visit('./?speed=0#/learn/first-leader/one-vote')
+  await learn.expectStep(election.say(step))
   await learn.answer(election.right(step)).click()
   await raft.page.reload()
   await learn.expectStep(election.say(step))

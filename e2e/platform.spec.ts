@@ -82,8 +82,8 @@ test("stills turn and servers restart on a host that sends script-src 'self'", a
     }),
   )
   await expectStillsToTurn(raft.page, `${host.address}?speed=0&cluster=stills`)
-  await raft.visit(host.address)
-  await raft.openedWithLeader()
+  await raft.visit(`${host.address}?speed=0`)
+  await raft.ready()
   // By then the page has tried to start a worker from a copy.
   await raft.page.waitForFunction(() => 'isBlobBlocked' in window)
   await raft.crash('S1')

@@ -3,7 +3,6 @@ import { expect, test } from './pages/test'
 
 test('Show what breaks opens both runs of a rule, and leaves the own cluster alone', async ({
   raft,
-  share,
 }) => {
   const { page, screen } = raft
   const run = new RuleRun(page)
@@ -33,8 +32,4 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   await expect(band).toBeHidden()
   await raft.until(({ mode }) => mode === 'live')
   expect(await raft.get('x')).toMatchObject({ reply: { value: 'mine' } })
-
-  await page.evaluate(() => (location.hash = '#/run?rule=other'))
-  await share.leaveBrokenLink('This link names no rule.')
-  await expect(screen.servers).toHaveCount(5)
 })

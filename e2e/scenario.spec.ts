@@ -4,7 +4,7 @@ const wrong = 'cluster S1 S2 S3\nready\ntimeout S9\nfly\nexpect leader=S1\n'
 const right = 'cluster S1 S2 S3\nready\ntimeout S1\nsettle\nexpect leader=S1\n'
 
 test('a scenario is typed, run and kept', async ({ raft, scenario, view }) => {
-  await raft.open({ speed: 0.01 })
+  await raft.open()
   await scenario.show()
 
   await test.step('the editor completes words, undoes, finds, and keeps its keys to itself', async () => {

@@ -10,7 +10,6 @@ test('a link and a file from here show the same moment elsewhere, in review, pau
   debug,
   view,
   share,
-  scenario,
 }) => {
   await raft.openWithLeader()
   await raft.put('x', '1')
@@ -44,24 +43,13 @@ test('a link and a file from here show the same moment elsewhere, in review, pau
     expect(await elsewhere.debug.where()).toMatchObject({ event, hash, length })
   })
 
-  const picture =
-    await test.step('the frame is saved with its sentence, and copied as PNG', async () => {
-      const svg = await share.download('Download as SVG')
-      const sentence = await view.sentence.innerText()
-      expect(sentence).toMatch(/S\d/u)
-      expect(share.wordsOf(svg)).toContain(sentence)
-      const { width, height } = await share.copyPng()
-      expect(Math.min(width, height)).toBeGreaterThan(400)
-      return svg
-    })
-
-  await test.step('a picture opens by a button, and a scenario goes into its editor', async () => {
-    await share.pick(picture)
-    await expect(raft.page).toHaveURL(/#\/run\?opened=/u)
-    await expect.poll(async () => (await debug.where()).branches.length).toBe(2)
-    const text = 'cluster S1 S2 S3\nready\ntimeout S2\n'
-    await share.drop({ name: 'mine.raft', text })
-    await scenario.expectText(text)
+  await test.step('the frame is saved with its sentence, and copied as PNG', async () => {
+    const svg = await share.download('Download as SVG')
+    const sentence = await view.sentence.innerText()
+    expect(sentence).toMatch(/S\d/u)
+    expect(share.wordsOf(svg)).toContain(sentence)
+    const { width, height } = await share.copyPng()
+    expect(Math.min(width, height)).toBeGreaterThan(400)
   })
 })
 

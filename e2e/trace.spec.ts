@@ -7,6 +7,8 @@ test('traces are judged beside the own cluster', async ({ raft, page, share, vie
 
   await test.step('the sample trace opens at its verdict, and leaves the cluster alone', async () => {
     await raft.put('x', 'mine')
+    // Time still runs, but the servers leave the processor to the page and to axe.
+    await raft.setSpeed(0.01)
     const api = await page.evaluateHandle(() => window.raft)
     await trace.press('Lab')
     await trace.press(/^Check/)
@@ -29,6 +31,7 @@ test('traces are judged beside the own cluster', async ({ raft, page, share, vie
     await expect(view.servers).toHaveCount(5)
     const { servers } = await page.evaluate(() => window.raft.state())
     expect(servers.filter(({ status }) => status !== 'up')).toEqual([])
+    await raft.setSpeed(1)
     expect(JSON.stringify(await page.evaluate(() => window.raft.get('x')))).toContain('mine')
     await raft.audit()
   })

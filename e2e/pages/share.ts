@@ -98,12 +98,6 @@ export class Share {
     return Array.from(texts, ([, words = '']) => words.trim()).join(' ')
   }
 
-  async pick(file: Dropped): Promise<void> {
-    await this.page
-      .getByLabel('Run or scenario to open')
-      .setInputFiles({ name: file.name, mimeType: 'text/plain', buffer: Buffer.from(file.text) })
-  }
-
   /** Drags a file over the page, expects the hint that it can be dropped, and drops it. */
   async drop({ name, text }: Dropped): Promise<void> {
     const files = await this.page.evaluateHandle(

@@ -7,7 +7,6 @@ export class Workshop {
   readonly highlighted: Locator
   readonly headline: Locator
   readonly verdict: Locator
-  readonly move: Locator
   readonly runButton: Locator
   readonly main: Locator
   private readonly page: Page
@@ -18,7 +17,6 @@ export class Workshop {
     this.highlighted = page.locator('.cm-line.next')
     this.headline = page.getByTestId('workshop-verdict')
     this.verdict = page.getByRole('region', { name: 'Verdict' })
-    this.move = page.getByLabel('Go to move')
     this.runButton = page.getByTitle('Ctrl Enter')
     this.main = page.getByRole('main')
   }

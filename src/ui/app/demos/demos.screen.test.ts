@@ -78,6 +78,7 @@ describe('the link Sandbox', () => {
     await app.press('All demos')
     await app.press('Sandbox')
     await showsServers(5)
+    expect(app.viewStore.getState().route).toMatchObject({ page: 'sandbox', isPresenting: false })
   })
 
   it('leads from a “what if” to the user’s cluster, and its address leads back', async () => {
