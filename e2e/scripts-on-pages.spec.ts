@@ -6,6 +6,7 @@ import type { Screen } from './pages/screen'
 import { expect, test } from './pages/test'
 
 const link = readFileSync('src/playground/testing/three-drops.link.txt', 'utf8').trim()
+const writeOfSeven = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput A x=7 @S1\nsettle\nhb S1\nsettle\n'
 /** A command gives up after some seconds of world time, which would be too short in real time on a busy machine. */
 const speed = 0.3
 
@@ -19,6 +20,13 @@ for (const [name, fragment, servers, x, sign] of [
     1,
     '2',
     (view: Screen) => view.text('S1 keeps a list of all'),
+  ],
+  [
+    'a scenario’s link',
+    `#/scenario?text=${encodeURIComponent(writeOfSeven)}`,
+    3,
+    '7',
+    (view: Screen) => view.text('Done: it has no expectations.'),
   ],
 ] as const)
   test(`window.raft and HTTP act on ${name} while it is shown`, async ({ raft }) => {
@@ -160,6 +168,16 @@ test.describe('on the first page', () => {
     await expect(view.crashLeader).toBeVisible()
     expect(await raft.get('x')).toMatchObject({ reply: { value: '1' } })
     expect((await raft.state()).servers.filter(({ isUp }) => isUp)).toHaveLength(4)
+  })
+
+  test('a request by HTTP opens the sandbox, and acts on it', async ({ raft }) => {
+    const { page } = raft
+    await raft.visit(`./?speed=${speed}`)
+    await raft.untilApi()
+    const http = new Http(page)
+    await expect.poll(() => http.fetch('PUT kv/x', '1')).toBe('201')
+    await expect(page).toHaveURL(/#\/sandbox$/u)
+    expect(await raft.get('x')).toMatchObject({ reply: { value: '1' } })
   })
 })
 
