@@ -91,9 +91,9 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
       </option>
       {chapters.map(({ title, files }) => (
         <optgroup key={title} label={title}>
-          {files.map((lesson) => (
-            <option key={lesson.name} value={lesson.name}>
-              {scenarioTitle(lesson)}
+          {files.map((file) => (
+            <option key={file.name} value={file.name}>
+              {scenarioTitle(file)}
             </option>
           ))}
         </optgroup>

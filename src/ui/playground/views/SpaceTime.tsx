@@ -56,7 +56,8 @@ export function SpaceTime() {
   const isAtEnd = from + columns >= model.points.length && model.last >= place.latest
   const isQuiet = isAtEnd && place.moment === null && place.last - place.latest >= minGapEvents
   const summary = lit === null ? rangeText(inView, isQuiet) : litText(countLit(inView, lit))
-  const isRead = steps.length > 0
+  // There are none until they have been read.
+  const hasEvents = steps.length > 0
 
   const expand = (event: number) =>
     setOptions({ ...options, expanded: new Set([...options.expanded, event]) })
@@ -66,13 +67,13 @@ export function SpaceTime() {
   usePan(element, isDown, (events) => space.move(model, events))
   return (
     <section className={styles.space} data-tall aria-label="Space-time diagram">
-      <SpaceTimeTools summary={isRead ? summary : ''} {...{ model, space, isAtStart, isAtEnd }}>
+      <SpaceTimeTools summary={hasEvents ? summary : ''} {...{ model, space, isAtStart, isAtEnd }}>
         <button type="button" aria-pressed={options.filter === 'all'} onClick={toggleHeartbeats}>
           Heartbeats
         </button>
       </SpaceTimeTools>
       <div ref={element} className={styles.plot}>
-        {isRead && width > 0 && height > 0 && (
+        {hasEvents && width > 0 && height > 0 && (
           <SpaceTimeDiagram
             model={model}
             steps={steps}
