@@ -19,7 +19,7 @@ export default defineConfig({
   forbidOnly: true,
   // Only there to catch hangs: a busy machine may need many times as long as an idle one.
   timeout: 300_000,
-  globalTimeout: 3_600_000,
+  globalTimeout: 7_200_000,
   expect: { timeout: 60_000 },
   reporter: 'list',
   use: {
