@@ -2,7 +2,7 @@ import { decodeCommand } from '../kv/command'
 import { isHeartbeat } from '../server/links'
 import type { Message } from '../server/messages'
 import type { InFlight } from '../world/world'
-import { count, peerName, shortened } from './words'
+import { count, peerName, quoted } from './words'
 import { shortCommand } from './phrase'
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
@@ -105,7 +105,7 @@ export const messageWords = {
     name: 'Client read',
     short: () => 'read',
     shape: 'client read',
-    content: ({ key }) => `get ${shortened(key)}`,
+    content: ({ key }) => `get ${quoted(key)}`,
   },
   ClientResponse: {
     name: 'Client reply',

@@ -6,7 +6,7 @@ import type { Peer } from '../server/messages'
 
 /** Fits into a column of the log grid: `x=5`. */
 export function shortOperation(operation: Operation): string {
-  return definitionOf(operation).abbreviate(withTexts(operation, shortened))
+  return definitionOf(operation).abbreviate(withTexts(operation, quoted))
 }
 
 /** `index 9`, `9 to 12`. */

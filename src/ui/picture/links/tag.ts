@@ -1,5 +1,5 @@
 import { messageName, termOf } from '../../../core/explain/messages'
-import { shortOperation } from '../../../core/explain/words'
+import { quoted, shortOperation } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Message } from '../../../core/server/messages'
 import { isLesson, type Parts, type PictureSpec } from '../../parts/picture-context'
@@ -104,7 +104,7 @@ function briefTitle(message: Message): string {
     const { outcome } = message
     return outcome.type === 'redirect' && outcome.leaderId !== null ? `ask ${outcome.leaderId}` : ''
   }
-  if (message.type === 'ClientRead') return fitText(`get ${message.key}`, cellRoom)
+  if (message.type === 'ClientRead') return fitText(`get ${quoted(message.key)}`, cellRoom)
   if (message.type !== 'ClientRequest') return briefTitles[message.type]
   const command = decodeCommand(message.command)
   if (command?.type !== 'operation') return 'session'

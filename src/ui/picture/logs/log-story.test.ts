@@ -49,7 +49,10 @@ it.each([
   ['username=alice', 7, 'userna…'],
   ['write 1 199', 7, 'write…'],
   ['123456789', 7, '…'],
-  ['x=日本語', 7, 'x=…'],
+  ['x=日本語', 7, 'x=日本…'],
+  ['x=“hi there”', 9, 'x=“hi th…'],
+  ['x=“hi there”', 4, 'x=…'],
+  ['x=“room 101”', 10, 'x=“room…'],
 ])('%s in %i characters is %s', (text, room, fitted) => {
   expect(fitText(text, room)).toBe(fitted)
 })

@@ -34,17 +34,17 @@ export function isQuiet(text: string): boolean {
 }
 
 /**
- * A command or a value in at most `room` characters. A value is shown whole or not at all, and a key is never cut
- * at a digit: `k19=199` becomes `k19=…` or `k…`, which can't be read as another value or key.
+ * A command or a value in at most `room` characters. It is never cut within a number: `k19=199` becomes `k19=…` or
+ * `k…`, which can't be read as another value or key.
  */
 export function fitText(text: string, room: number): string {
   if (lengthOf(text) <= room || isQuiet(text)) return text
-  const [, key = '', sign = ''] = /^([^=+−…\s]*)([=+−]?)/u.exec(text) ?? []
-  let kept = key + sign
-  if (lengthOf(kept) < room) return `${kept}…`
-  kept = key
+  let kept = text.slice(0, room)
   while (kept !== '' && lengthOf(kept) >= room) kept = kept.replace(/.$/su, '')
-  return `${kept === key ? kept : kept.replace(/[\d.]+$/u, '')}…`
+  const [key = ''] = text.split(/[=+−…\s]/u, 1)
+  const wholeKey = kept.startsWith(key) ? key : ''
+  const rest = kept.slice(wholeKey.length).replace(/[\d.\s…“”]+$/u, '')
+  return `${wholeKey}${rest}…`
 }
 
 /** The width of a text in characters of a monospaced font, in which CJK and emoji take two. */

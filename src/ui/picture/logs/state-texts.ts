@@ -62,9 +62,10 @@ function shownValues(server: Server, room: number, lines: number): readonly Show
     if (keys.size >= maxValues) break
     keys.add(key)
   }
-  const chosen: ShownValue[] = [...keys]
-    .slice(0, maxValues)
-    .map((key) => ({ key, text: `${quoted(key)}=${quoted(get(values, key) ?? '')}` }))
+  const chosen: ShownValue[] = [...keys].slice(0, maxValues).map((key) => ({
+    key,
+    text: fitText(`${quoted(key)}=${quoted(get(values, key) ?? '')}`, room),
+  }))
   const rest = () => (values.size > chosen.length ? [{ key: null, text: '…' }] : [])
   const inOrder = () => [...chosen.toSorted((a, b) => (a.text < b.text ? -1 : 1)), ...rest()]
   while (chosen.length > 1 && linesFor(inOrder(), room) > lines) chosen.pop()
@@ -73,13 +74,12 @@ function shownValues(server: Server, room: number, lines: number): readonly Show
   return [{ ...only, text: fitText(only.text, room - 2 * rest().length) }, ...rest()]
 }
 
-/** How many lines of `room` characters these values fill. A value is never broken, so one that is too long never fits. */
+/** How many lines of `room` characters these values fill. A value is never broken. */
 function linesFor(values: readonly ShownValue[], room: number): number {
   let lines = 1
   let free = room
   for (const { text } of values) {
     const length = lengthOf(text)
-    if (length > room) return Infinity
     if (length > free) {
       lines++
       free = room

@@ -1,6 +1,6 @@
 import { messageName } from '../../../core/explain/messages'
 import { sentencesOf } from '../../../core/explain/sentences'
-import { count, grouped, peerName, shortened } from '../../../core/explain/words'
+import { count, grouped, peerName, quoted } from '../../../core/explain/words'
 import { shortCommand } from '../../../core/explain/phrase'
 import { decodeCommand } from '../../../core/kv/command'
 import { currentConfiguration, votersOf, type Micros, type Timer } from '../../../core/raft/index'
@@ -38,7 +38,7 @@ const timers: Readonly<Record<Timer, string>> = {
 }
 
 function saidBy(message: Message): string {
-  if (message.type === 'ClientRead') return `get ${shortened(message.key)}`
+  if (message.type === 'ClientRead') return `get ${quoted(message.key)}`
   if (message.type !== 'ClientRequest') return messageName(message)
   const command = decodeCommand(message.command)
   return command === null ? messageName(message) : shortCommand(command)

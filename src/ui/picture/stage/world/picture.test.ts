@@ -125,6 +125,12 @@ it.each([
   expect(valueTexts(server, 7, lines).join(' ')).toBe(values)
 })
 
+it('a value that is longer than a line leaves the other line to the other values', async () => {
+  const { slots } = await after('put A a=1 @S1; settle; put B b=lighthouse @S1; settle')
+  const server = slots[0]?.server ?? expect.unreachable()
+  expect(valueTexts(server, 7, 2)).toEqual(['a=1', 'b=ligh…'])
+})
+
 it('each row has its own lists of voters while they differ', async () => {
   expect(textLengths((await after('hb S1')).world, 11).votersLength).toBe(0)
   const { world, slots } = await after('put A x=1 @S1; settle; joint S1 S1,S2')

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+
+import { quoted, shortOperation } from './words'
+
+it.each([
+  ['hi', 'hi'],
+  ['hi there', '“hi there”'],
+  ['', '“”'],
+  // Its only space is in the part that is cut off.
+  [`${'a'.repeat(30)} b`, `${'a'.repeat(23)}…`],
+])('the text %j is quoted as %s', (text, said) => {
+  expect(quoted(text)).toBe(said)
+})
+
+it('a short command quotes its texts, so that a sentence shows where they end', () => {
+  expect(shortOperation({ type: 'put', key: 'x', value: 'hi there' })).toBe('x=“hi there”')
+})
