@@ -26,6 +26,7 @@ describe('a command line', () => {
     ['put "my key" \'two words\'', { type: 'put', key: 'my key', value: 'two words' }],
     ['put x "a \\"quoted\\" word"', { type: 'put', key: 'x', value: 'a "quoted" word' }],
     ['put x ""', { type: 'put', key: 'x', value: '' }],
+    ['put x=""', { type: 'put', key: 'x', value: '' }],
     ["put x it's", { type: 'put', key: 'x', value: "it's" }],
     ['put x "@S2"', { type: 'put', key: 'x', value: '@S2' }],
     ['put x＝1', { type: 'put', key: 'x', value: '1' }],
@@ -86,6 +87,25 @@ describe('a command line', () => {
   ])('%s is answered with a sentence', (line, start) => {
     const parsed = parseCommand(line)
     expect(parsed.type === 'problem' && parsed.text).toMatch(new RegExp(`^${start}`))
+  })
+
+  it.each(['put e=', 'append e= @S2', 'put e＝'])(
+    '%s is told that its value is missing',
+    (line) => {
+      const parsed = parseCommand(line)
+      expect(parsed.type === 'problem' && parsed.text).toMatch(
+        /^A value is missing after “e=”.*e=""/,
+      )
+    },
+  )
+
+  it.each([
+    ['put x two words', true],
+    ['put x', false],
+    ['cas x 1', false],
+  ])('%s is told about quotes only if it has too many words', (line, isTold) => {
+    const parsed = parseCommand(line)
+    expect(parsed.type === 'problem' && parsed.text.includes('quotes')).toBe(isTold)
   })
 
   it.each(['fly x', 'put x 1 S2', 'put x 1 to s2', 'put x 1 @ S2', 'put x 1 @2', 'get x S2'])(

@@ -95,14 +95,16 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   const fields = fieldsOf(type)
   const [first, ...words] = withoutEquals(given, fields.length)
   const least = fields.filter(([, kind]) => kind !== 'amount').length
-  if (first === undefined || words.length < least || words.length > fields.length) {
-    const { takes, example } = spellings[type]
-    const quotes = least > 0 ? '. Put quotes around spaces.' : ''
+  if (least === 1 && words.length === 0 && first?.isQuoted === false && /^[^=]+=$/.test(first.text))
+    return `A value is missing after “${first.text}”. Type one, or ${first.text}"" for an empty value.`
+  const { takes, example } = spellings[type]
+  const usage = `${verb} takes ${takes}: ${verb} ${example}`
+  if (first === undefined || words.length < least) return usage
+  if (words.length > fields.length) {
     // `put x 7 S1`, `put x 7 to S1`, `put x 7 @ S1`.
-    const isAddressed =
-      words.length > fields.length && /^(@.*|S\d+)$/i.test(words.at(-1)?.text ?? '')
-    const advice = isAddressed ? '. End it with @S1 to ask only S1.' : quotes
-    return `${verb} takes ${takes}: ${verb} ${example}${advice}`
+    const isAddressed = /^(@.*|S\d+)$/i.test(words.at(-1)?.text ?? '')
+    if (isAddressed) return `${usage}. End it with @S1 to ask only S1.`
+    return least > 0 ? `${usage}. Put quotes around spaces.` : usage
   }
   const values = fields.map(([, kind], i) => valueOf(words[i], kind))
   if (values.includes(undefined)) return `${verb} needs a whole number, not “${words[0]?.text}”.`
