@@ -9,13 +9,21 @@ interface MenuButtonProps {
   /** The name of the menu, and the text of its button unless `text` is given. */
   readonly name: string
   readonly text?: string
+  /** Replaces the button's plain look, for a menu among buttons of another kind. */
+  readonly className?: string | undefined
   readonly onOpen?: () => void
-  /** `MenuItem`s and `<hr>`s. They are drawn only while the menu is open. */
+  /** `MenuItem`s, `MenuGroup`s and `<hr>`s. They are drawn only while the menu is open. */
   readonly children: ReactNode
 }
 
-/** A button that opens a short menu, as a native popover. Choosing an item closes it. */
-export function MenuButton({ name, text, onOpen, children }: MenuButtonProps) {
+/** A button that opens a menu, as a native popover. Choosing an item closes it. */
+export function MenuButton({
+  name,
+  text,
+  className = styles.plain,
+  onOpen,
+  children,
+}: MenuButtonProps) {
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
   const [isOpen, setOpen] = useState(false)
@@ -24,7 +32,7 @@ export function MenuButton({ name, text, onOpen, children }: MenuButtonProps) {
       <button
         ref={button}
         type="button"
-        className={styles.button}
+        className={`${styles.button} ${className}`}
         aria-label={text === undefined ? undefined : `${name}: ${text}`}
         aria-haspopup="menu"
         aria-expanded={isOpen}
@@ -100,6 +108,21 @@ function OpenMenu({ id, name, button, onClose, children }: OpenMenuProps) {
         if (target instanceof Element && target.closest('button:not([aria-disabled=true])')) leave()
       }}
     >
+      {children}
+    </div>
+  )
+}
+
+interface MenuGroupProps {
+  readonly name: string
+  readonly children: ReactNode
+}
+
+/** The items of a long menu that belong together, under a heading. */
+export function MenuGroup({ name, children }: MenuGroupProps) {
+  return (
+    <div className={styles.group} role="group" aria-label={name}>
+      <p aria-hidden>{name}</p>
       {children}
     </div>
   )
