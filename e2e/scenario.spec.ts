@@ -19,7 +19,7 @@ test('a scenario is typed, run and kept', async ({ raft, scenario, view }) => {
     const mine = 'cluster S1 S2 S3\ncrash S2'
     await scenario.expectText(mine)
 
-    await scenario.open('first-leader')
+    await scenario.open('Electing a leader')
     await scenario.expectText(/^title "Electing a leader"/)
     await scenario.text.press('Control+z')
     await scenario.expectText(mine)
@@ -51,11 +51,11 @@ test('a scenario is typed, run and kept', async ({ raft, scenario, view }) => {
     await raft.reload()
     await scenario.show()
     await scenario.expectText(mine)
-    await scenario.open('first-leader')
+    await scenario.open('Electing a leader')
     await scenario.expectText(/^title "Electing a leader"/)
     await raft.reload()
     await scenario.show()
-    await scenario.button('My draft of scenario').click()
+    await scenario.openDraft('scenario')
     await scenario.expectText(mine)
   })
 })

@@ -94,7 +94,7 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
     await scenarioB.show()
     await scenarioA.replaceText('# typed in A')
     await scenarioB.replaceText('# typed in B')
-    await scenarioA.button('My draft of scenario').click()
+    await scenarioA.openDraft('scenario')
     await scenarioA.expectText('# typed in B')
     await scenarioB.expectText('# typed in B')
   })
@@ -139,7 +139,7 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
     await a.screen.server('S1').click()
     await expect(a.screen.button('Pop out')).toBeVisible()
     await scenarioA.show()
-    await scenarioA.button('My draft of scenario').click()
+    await scenarioA.openDraft('scenario')
     await scenarioA.expectText('# typed in A')
     await a.debug.openBranches()
     for (const branch of ['fork', 'future']) {

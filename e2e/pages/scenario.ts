@@ -44,9 +44,19 @@ export class Scenario {
     await (typeof expected === 'string' ? shown.toBe(expected) : shown.toMatch(expected))
   }
 
-  /** Opens one of the examples by its file name. */
-  async open(file: string): Promise<void> {
-    await this.page.getByRole('combobox', { name: 'Open an example' }).selectOption(file)
+  /** Opens one of the examples by its title. */
+  async open(title: string): Promise<void> {
+    await this.button('Examples').click()
+    await this.page.getByRole('menuitem', { name: title, exact: true }).click()
+  }
+
+  /** Opens the first of the drafts that have this title. */
+  async openDraft(title: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'Your drafts' }).click()
+    await this.page
+      .getByRole('menuitem', { name: `${title}, ` })
+      .first()
+      .click()
   }
 
   button(name: string): Locator {

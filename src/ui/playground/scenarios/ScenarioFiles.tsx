@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { chapters, lessonFiles } from '../../../course/lesson/course'
+import { chapters } from '../../../course/lesson/course'
 import {
   allDrafts,
   draftLabel,
@@ -10,31 +10,29 @@ import {
   openScenarioFile,
   scenarioStore,
   scenarioTitle,
-  type Draft,
 } from '../../../playground/store/scenario-store'
 import { FilePicker } from '../../parts/files/FilePicker'
 import controls from '../../parts/Controls.module.css'
 import { CopyLink } from '../../parts/CopyLink'
+import { MenuButton, MenuGroup, MenuItem } from '../../parts/menu/MenuButton'
 import { Problem } from '../../parts/Problem'
 import { saveFile } from '../../parts/files/save-file'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
-import styles from './Scenario.module.css'
 
-/** Buttons that load a scenario from the shown run, from a file or from the examples, and one that saves it. */
+/** Buttons that load a scenario from the shown run, a file, the examples or the drafts, and one that saves it. */
 export function ScenarioFiles() {
   const name = useFrameStore(scenarioStore, (state) => state.name)
   const text = useFrameStore(scenarioStore, (state) => state.text)
-  const drafts = useFrameStore(scenarioStore, allDrafts)
-  const [latest] = drafts
   const { run: attempt, problem } = useRequest()
   const picker = useRef<HTMLInputElement>(null)
 
   return (
     <>
       <div className={controls.row}>
-        <Examples drafts={drafts} />
+        <Examples />
+        <Drafts />
         <button type="button" className={controls.small} onClick={() => picker.current?.click()}>
           Open…
         </button>
@@ -57,11 +55,6 @@ export function ScenarioFiles() {
           attempt={attempt}
         />
         <WriteRun attempt={attempt} />
-        {latest !== undefined && (
-          <button type="button" className={controls.small} onClick={() => openDraft(latest)}>
-            My draft of {scenarioTitle(latest)}
-          </button>
-        )}
       </div>
       <Problem text={problem} />
     </>
@@ -73,41 +66,33 @@ interface Attempting {
   readonly attempt: (what: () => Promise<void>) => void
 }
 
-function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
+function Examples() {
   return (
-    <select
-      className={`field ${styles.examples}`}
-      aria-label="Open an example"
-      value=""
-      onChange={({ currentTarget: { value } }) => {
-        const draft = drafts[Number(value)]
-        const lesson = lessonFiles.find(({ name }) => name === value)
-        if (draft !== undefined) openDraft(draft)
-        else if (lesson !== undefined) openScenario(lesson.text, lesson.name)
-      }}
-    >
-      <option value="" disabled>
-        Examples
-      </option>
+    <MenuButton name="Examples" className={controls.small}>
       {chapters.map(({ title, files }) => (
-        <optgroup key={title} label={title}>
+        <MenuGroup key={title} name={title}>
           {files.map((file) => (
-            <option key={file.name} value={file.name}>
-              {scenarioTitle(file)}
-            </option>
+            <MenuItem
+              key={file.name}
+              label={scenarioTitle(file)}
+              onChoose={() => openScenario(file.text, file.name)}
+            />
           ))}
-        </optgroup>
+        </MenuGroup>
       ))}
-      {drafts.length > 0 && (
-        <optgroup label="Your drafts">
-          {drafts.map((draft, i) => (
-            <option key={draft.text} value={i}>
-              {draftLabel(draft)}
-            </option>
-          ))}
-        </optgroup>
-      )}
-    </select>
+    </MenuButton>
+  )
+}
+
+function Drafts() {
+  const drafts = useFrameStore(scenarioStore, allDrafts)
+  if (drafts.length === 0) return null
+  return (
+    <MenuButton name={`Your drafts (${drafts.length})`} className={controls.small}>
+      {drafts.map((draft) => (
+        <MenuItem key={draft.text} label={draftLabel(draft)} onChoose={() => openDraft(draft)} />
+      ))}
+    </MenuButton>
   )
 }
 

@@ -24,7 +24,7 @@ import { showRun } from '../sharing/show-run'
 import { ScenarioPanel } from './ScenarioPanel'
 import { clearScenarioRun } from './scenario-run'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { all, becomes, one, textsOf } from '../../app/testing/read-page'
+import { all, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
 
 const text = `cluster S1 S2 S3
 ready
@@ -271,6 +271,7 @@ describe('the scenario in the page', () => {
   it('writes down what was done in the run that is shown, and what it replaced comes back', async () => {
     press('Run')
     await until('Done. 1 expectation failed.')
+    scenarioStore.setState({ drafts: [] })
     editScenario(`${text}# mine\n`)
     await waitFor(() => press('From this run'))
     await waitFor(() => expect(written()).toContain('# What was done in a run'))
@@ -278,8 +279,23 @@ describe('the scenario in the page', () => {
     expect(written()).toContain('expect leader=S1')
     press('Run')
     await until('Done: all expectations are met.')
-    press('My draft of test')
+    press('Your drafts (1)')
+    await waitFor(() => press('test, 7 lines'))
     await waitFor(() => expect(written()).toBe(`${text}# mine\n`))
+  })
+
+  it('lists all drafts in one menu, newest first, and loses none when an older one is opened', async () => {
+    scenarioStore.setState({ drafts: [] })
+    for (const title of ['Old', 'New', 'Open']) {
+      openScenario(text, 'test')
+      editScenario(`title "${title}"`)
+    }
+    await waitFor(() => press('Your drafts (2)'))
+    await seesTexts('[role=menuitem]', ['New, 1 line', 'Old, 1 line'])
+    press('Old, 1 line')
+    await becomes(written, 'title "Old"')
+    press('Your drafts (2)')
+    await seesTexts('[role=menuitem]', ['Open, 1 line', 'New, 1 line'])
   })
 
   it('becomes a lesson, and is played as one', async () => {
@@ -303,12 +319,13 @@ describe('the scenario in the page', () => {
     for (const { line } of language.flatMap(({ lines }) => lines)) expect(told).toContain(line)
   })
 
-  it('opens the scenarios of the page', async () => {
-    const select = document.querySelector('select')
-    if (select === null) throw new Error('no examples')
-    const setter = Object.getOwnPropertyDescriptor(HTMLSelectElement.prototype, 'value')?.set
-    setter?.call(select, 'figure-8')
-    select.dispatchEvent(new Event('change', { bubbles: true }))
+  it('opens the example that is chosen, and none that the keys pass', async () => {
+    await stores.user.click(find('[aria-haspopup=menu]'))
+    await one('[role=menu]')
+    await stores.user.keyboard('{ArrowDown}')
+    expect(document.activeElement).toBe(all('[role=menuitem]')[1])
+    expect(written()).toBe(text)
+    press('Figure 8: when is a write done?')
     await waitFor(() => expect(written()).toContain('Figure 8: when is a write done?'))
     press('Run')
     await until('Done: all expectations are met.')
