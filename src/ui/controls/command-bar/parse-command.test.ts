@@ -7,6 +7,8 @@ describe('a command line', () => {
     ['put x 7', { type: 'put', key: 'x', value: '7' }],
     ['  PUT   x   7  ', { type: 'put', key: 'x', value: '7' }],
     ['put x=7', { type: 'put', key: 'x', value: '7' }],
+    ['put x= 7', { type: 'put', key: 'x', value: '7' }],
+    ['put "x=" 7', { type: 'put', key: 'x=', value: '7' }],
     ['put x = 7', { type: 'put', key: 'x', value: '7' }],
     ['put x="a b"', { type: 'put', key: 'x', value: 'a b' }],
     ['put a=b =', { type: 'put', key: 'a=b', value: '=' }],

@@ -95,7 +95,7 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   const fields = fieldsOf(type)
   const [first, ...words] = withoutEquals(given, fields.length)
   const least = fields.filter(([, kind]) => kind !== 'amount').length
-  if (least === 1 && words.length === 0 && first?.isQuoted === false && /^[^=]+=$/.test(first.text))
+  if (least === 1 && words.length === 0 && first !== undefined && endsInEquals(first))
     return `A value is missing after “${first.text}”. Type one, or ${first.text}"" for an empty value.`
   const { takes, example } = spellings[type]
   const usage = `${verb} takes ${takes}: ${verb} ${example}`
@@ -112,14 +112,20 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   return { type, key: first.text, ...Object.fromEntries(named) }
 }
 
-/** Reads `x=1` and `x = 1`, as scenarios and the page write them, as `x 1`. In `put a=b 1`, the key stays `a=b`. */
+/** Reads `x=1`, `x= 1` and `x = 1` as `x 1`. In `put a=b 1`, the key stays `a=b`. */
 function withoutEquals(words: readonly Word[], fields: number): readonly Word[] {
   const [key, second, ...rest] = words
   if (key === undefined || fields === 0) return words
   if (second?.text === '=' && !second.isQuoted && rest.length === fields) return [key, ...rest]
+  if (endsInEquals(key) && words.length > fields)
+    return [{ ...key, text: key.text.slice(0, -1) }, ...words.slice(1)]
   const parts = /^([^=]+)=(.+)$/s.exec(key.text)
   if (parts === null || key.isQuoted || words.length !== fields) return words
   return [...parts.slice(1).map((text) => ({ text, isQuoted: false })), ...words.slice(1)]
+}
+
+function endsInEquals({ text, isQuoted }: Word): boolean {
+  return !isQuoted && /^[^=]+=$/.test(text)
 }
 
 /** Undefined where an amount is no whole number. */
