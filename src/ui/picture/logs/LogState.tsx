@@ -1,7 +1,8 @@
+import { get } from '../../../core/lib/persistent-map'
 import { lastIndex } from '../../../core/raft/index'
 import type { ServerSlot } from '../../../core/world/world'
 import styles from './LogGrid.module.css'
-import { changedValueTexts, valueTexts } from './state-texts'
+import { shownValues } from './state-texts'
 
 export interface LogValuesProps {
   readonly slot: ServerSlot
@@ -17,22 +18,21 @@ export interface LogValuesProps {
 /** The state machine at the end of a server's log. A value that the step has changed lights up. */
 export function LogValues({ slot, before, room, hasTwoLines, lines }: LogValuesProps) {
   const { id, server } = slot
-  const texts = server === null ? null : valueTexts(server, room, lines)
-  const changed =
-    server === null || before === undefined ? [] : changedValueTexts(server, before, room, lines)
+  const values = server === null ? [] : shownValues(server, room, lines)
+  const texts = values.map(({ text }) => text)
   const none = whyNoValues(slot, hasTwoLines)
   return (
     <td
       role="gridcell"
       className={styles.values}
-      aria-label={`Values of ${id}: ${texts?.join(', ') || none}`}
+      aria-label={`Values of ${id}: ${texts.join(', ') || none}`}
       data-row={id}
       data-values={id}
     >
       <div>
-        {texts?.length ? (
-          [...new Set(texts)].map((text) => (
-            <span key={text} translate="no" data-new={changed.includes(text)}>
+        {values.length > 0 ? (
+          values.map(({ key, text }) => (
+            <span key={`${key} ${text}`} translate="no" data-new={hasChanged(key, server, before)}>
               {text}
             </span>
           ))
@@ -42,6 +42,16 @@ export function LogValues({ slot, before, room, hasTwoLines, lines }: LogValuesP
       </div>
     </td>
   )
+}
+
+/** Whether a key had another value before. A server that did not run had none. */
+function hasChanged(
+  key: string | null,
+  server: ServerSlot['server'],
+  before: LogValuesProps['before'],
+): boolean {
+  if (key === null || server === null || before === undefined) return false
+  return before === null || get(before.store.values, key) !== get(server.store.values, key)
 }
 
 function whyNoValues({ server, status }: ServerSlot, hasTwoLines: boolean): string {

@@ -22,35 +22,24 @@ const maxValuesInLine = 3
 /** How many of a log's last entries are read, so that its length doesn't matter. */
 const tailLength = 16
 
-/**
- * A server's values in so many lines of about `room` characters: `x=1`, `y=2`, and `…` for the rest. If not all fit, those
- * of its latest commands are chosen.
- */
-export function valueTexts(server: Server, room: number, lines = 1): readonly string[] {
-  return shownValues(server, room, lines).map(({ text }) => text)
-}
-
-/** Those of `valueTexts` whose key had another value before. A server that did not run had none. */
-export function changedValueTexts(
-  server: Server,
-  before: Server | null,
-  room: number,
-  lines = 1,
-): readonly string[] {
-  const hasChanged = (key: string) =>
-    before === null || get(before.store.values, key) !== get(server.store.values, key)
-  return shownValues(server, room, lines)
-    .filter(({ key }) => key !== null && hasChanged(key))
-    .map(({ text }) => text)
-}
-
-interface ShownValue {
+export interface ShownValue {
   /** Null for the mark that stands for the other values. */
   readonly key: string | null
   readonly text: string
 }
 
-function shownValues(server: Server, room: number, lines: number): readonly ShownValue[] {
+const restMark: ShownValue = { key: null, text: '…' }
+const restLength = ' …'.length
+
+export function valueTexts(server: Server, room: number, lines = 1): readonly string[] {
+  return shownValues(server, room, lines).map(({ text }) => text)
+}
+
+/**
+ * A server's values in so many lines of about `room` characters: `x=1`, `y=2`, and `…` for the rest. If not all fit, those
+ * of its latest commands are chosen.
+ */
+export function shownValues(server: Server, room: number, lines: number): readonly ShownValue[] {
   const { values } = server.store
   const maxValues = lines * maxValuesInLine
   const keys = new Set<string>()
@@ -62,16 +51,17 @@ function shownValues(server: Server, room: number, lines: number): readonly Show
     if (keys.size >= maxValues) break
     keys.add(key)
   }
-  const chosen: ShownValue[] = [...keys].slice(0, maxValues).map((key) => ({
-    key,
-    text: fitText(`${quoted(key)}=${quoted(get(values, key) ?? '')}`, room),
-  }))
-  const rest = () => (values.size > chosen.length ? [{ key: null, text: '…' }] : [])
+  const roomBesideRest = values.size > 1 ? room - restLength : room
+  const chosen: ShownValue[] = [...keys].slice(0, maxValues).map((key) => {
+    const whole = `${quoted(key)}=${quoted(get(values, key) ?? '')}`
+    return { key, text: lengthOf(whole) > room ? fitText(whole, roomBesideRest) : whole }
+  })
+  const rest = () => (values.size > chosen.length ? [restMark] : [])
   const inOrder = () => [...chosen.toSorted((a, b) => (a.text < b.text ? -1 : 1)), ...rest()]
   while (chosen.length > 1 && linesFor(inOrder(), room) > lines) chosen.pop()
   const [only] = chosen
   if (only === undefined || chosen.length > 1) return inOrder()
-  return [{ ...only, text: fitText(only.text, room - 2 * rest().length) }, ...rest()]
+  return [{ ...only, text: fitText(only.text, roomBesideRest) }, ...rest()]
 }
 
 /** How many lines of `room` characters these values fill. A value is never broken. */
@@ -128,7 +118,7 @@ export function commandLength(world: World | null): number {
 export function oneValueLength(world: World | null, room: number): number {
   const servers = Object.values(world?.servers ?? {}).flatMap(({ server }) => server ?? [])
   const texts = servers.flatMap((server) => valueTexts(server, room))
-  return Math.max(minValuesLength, longest(texts) + ' …'.length)
+  return Math.max(minValuesLength, longest(texts) + restLength)
 }
 
 export function longest(texts: readonly string[]): number {

@@ -222,6 +222,18 @@ settle`)
     expect(textsOf('[data-values] [data-new=false]')).toEqual(['x=7', 'x=7'])
   })
 
+  it('show two values whose keys are cut to the same text, and light up only the new one', async () => {
+    const key = 'temperature-of-the-boiler-room'
+    const { cluster, debugStore } = await openLogs(
+      `${threeInStep}put B ${key}-1=7 @S1\nsettle\nhb S1\nsettle\ncrash S3\nput C ${key}-2=7 @S1\nsettle`,
+    )
+    const steps = storyOf(shownBranch(debugStore.getState()).timeline)
+    await cluster.goTo(steps.at(-1)?.event ?? 0)
+    await becomes(() => all('[data-values=S1] [data-new=true]').length, 1)
+    const [cut] = textsOf('[data-values=S1] [data-new=true]')
+    expect(textsOf('[data-values=S1] [data-new=false]')).toContain(cut)
+  })
+
   it('do not light up an old value that a read brings into view', async () => {
     const puts = ['x=7', 'a=1', 'b=2', 'c=3'].map((put, i) => `put P${i} ${put} @S1\nsettle\n`)
     const { cluster, debugStore } = await openLogs(

@@ -126,9 +126,12 @@ it.each([
 })
 
 it('a value that is longer than a line leaves the other line to the other values', async () => {
-  const { slots } = await after('put A a=1 @S1; settle; put B b=lighthouse @S1; settle')
+  const puts = ['a=1', 'b=2', 'c=3', 'd=4', 'z=lighthouse'].map(
+    (each, i) => `put P${i} ${each} @S1; settle`,
+  )
+  const { slots } = await after(puts.join('; '))
   const server = slots[0]?.server ?? expect.unreachable()
-  expect(valueTexts(server, 7, 2)).toEqual(['a=1', 'b=ligh…'])
+  expect(valueTexts(server, 11, 2)).toEqual(['b=2', 'c=3', 'd=4', 'z=lighth…', '…'])
 })
 
 it('each row has its own lists of voters while they differ', async () => {
