@@ -96,7 +96,7 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   const [first, ...words] = withoutEquals(given, fields.length)
   const least = fields.filter(([, kind]) => kind !== 'amount').length
   if (least === 1 && words.length === 0 && first !== undefined && endsInEquals(first))
-    return `A value is missing after “${first.text}”. Type one, or ${first.text}"" for an empty value.`
+    return `A value is missing after “${first.text}”.`
   const { takes, example } = spellings[type]
   const usage = `${verb} takes ${takes}: ${verb} ${example}`
   if (first === undefined || words.length < least) return usage
