@@ -12,6 +12,10 @@ it.each([
   expect(quoted(text)).toBe(said)
 })
 
+it('a short append has no ellipsis, which would look like a text that is cut', () => {
+  expect(shortOperation({ type: 'append', key: 'x', value: 'a b' })).toBe("x+'a b'")
+})
+
 it('a short command quotes its texts, so that a sentence shows where they end', () => {
   expect(shortOperation({ type: 'put', key: 'x', value: 'hi there' })).toBe('x=“hi there”')
 })

@@ -6,7 +6,9 @@ import type { Peer } from '../server/messages'
 
 /** Fits into a column of the log grid: `x=5`. */
 export function shortOperation(operation: Operation): string {
-  return definitionOf(operation).abbreviate(withTexts(operation, quoted))
+  // An append has quotes of its own, which tell it from an increment.
+  const say = operation.type === 'append' ? shortened : quoted
+  return definitionOf(operation).abbreviate(withTexts(operation, say))
 }
 
 /** `index 9`, `9 to 12`. */

@@ -96,7 +96,7 @@ const operations = {
     isRead: false,
     kind: 'append',
     execute: (before, { value }) => write(before, (before ?? '') + value),
-    abbreviate: ({ key, value }) => `${key}…${value}`,
+    abbreviate: ({ key, value }) => `${key}+'${value}'`,
   },
   delete: {
     fields: {},

@@ -43,7 +43,7 @@ export function fitText(text: string, room: number): string {
   while (kept !== '' && lengthOf(kept) >= room) kept = kept.replace(/.$/su, '')
   const [key = ''] = text.split(/[=+−…\s]/u, 1)
   const wholeKey = kept.startsWith(key) ? key : ''
-  const rest = kept.slice(wholeKey.length).replace(/[\p{N}.,\s…“”-]+$/u, '')
+  const rest = kept.slice(wholeKey.length).replace(/[\p{N}.,\s…“”'-]+$/u, '')
   return `${wholeKey}${rest}…`
 }
 
