@@ -111,14 +111,21 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
 
 /** Puts the user's draft of a lesson into the editor, or else the lesson. Returns the lesson as it is published. */
 function useOriginal(name: string | null): { readonly name: string; readonly text: string } | null {
+  const { viewStore } = useStores()
   const original = useMemo(() => {
     const text = name === null ? undefined : lessonText(name)
     if (name === null || text === undefined) return null
     return { name: isLinked(name) ? `lesson-${Math.abs(digest(text)).toString(36)}` : name, text }
   }, [name])
   useLayoutEffect(() => {
-    if (original !== null) resumeDraft(original)
-  }, [original])
+    if (original === null) return undefined
+    resumeDraft(original)
+    // If the address went on naming the lesson, a reload would put it in the place of another text.
+    return scenarioStore.subscribe((now, before) => {
+      if (now.name !== before.name && now.name !== original.name)
+        navigate(viewStore, { page: 'edit', name: null, step: null })
+    })
+  }, [original, viewStore])
   return original
 }
 

@@ -38,6 +38,14 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/learn/one-server/log')
   })
 
+  it('drops a lesson’s name from its address when another text is opened, so that a reload keeps that text', async () => {
+    const app = await openSlides('#/edit/one-server')
+    await app.press('Examples')
+    await app.press('Electing a leader')
+    await arrivesAt('#/edit')
+    expect(editor().state.doc.toString()).toBe(courseText('first-leader'))
+  })
+
   it('begins with a text that is a lesson', async () => {
     await openSlides('#/edit')
     await says(/^S1 has won/u)
