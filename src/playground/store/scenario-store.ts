@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { count } from '../../core/explain/words'
+import { count, shortened } from '../../core/explain/words'
 import { RequestError } from '../../core/lib/request-error'
 import { isTooLong, limits, linesOf } from '../../runtime/scenario/language/words'
 
@@ -57,9 +57,16 @@ export function scenarioTitle({ name, text }: Draft): string {
   return /^[ \t]*title[ \t]+"([^"\n]+)"/mu.exec(text)?.[1] ?? name
 }
 
-/** What a list calls a draft. The length tells apart those with the same title. */
-export function draftLabel(draft: Draft): string {
-  return `${scenarioTitle(draft)}, ${count(linesOf(draft.text).length, 'line')}`
+/** What a list of drafts calls one of them. If others have its title, it quotes a line that none of those has. */
+export function draftLabel(draft: Draft, listed: readonly Draft[]): string {
+  const title = scenarioTitle(draft)
+  const lines = linesOf(draft.text)
+  const label = `${title}, ${count(lines.length, 'line')}`
+  const namesakes = listed.filter((each) => each !== draft && scenarioTitle(each) === title)
+  if (namesakes.length === 0) return label
+  const theirs = new Set(namesakes.flatMap(({ text }) => linesOf(text)))
+  const own = lines.find((line) => line.trim() !== '' && !theirs.has(line))
+  return own === undefined ? label : `${label}, with “${shortened(own.trim())}”`
 }
 
 /**

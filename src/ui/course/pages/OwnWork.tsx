@@ -48,7 +48,7 @@ export function LessonDrafts() {
       Your drafts:
       {drafts.map((draft) => (
         <button key={draft.text} type="button" onClick={() => edit(draft)}>
-          {draftLabel(draft)}
+          {draftLabel(draft, drafts)}
         </button>
       ))}
     </p>

@@ -10,6 +10,7 @@ import {
   openScenarioFile,
   scenarioStore,
   scenarioTitle,
+  type Draft,
 } from '../../../playground/store/scenario-store'
 import { FilePicker } from '../../parts/files/FilePicker'
 import controls from '../../parts/Controls.module.css'
@@ -89,11 +90,20 @@ function Drafts() {
   if (drafts.length === 0) return null
   return (
     <MenuButton name={`Your drafts (${drafts.length})`} className={controls.small}>
-      {drafts.map((draft) => (
-        <MenuItem key={draft.text} label={draftLabel(draft)} onChoose={() => openDraft(draft)} />
-      ))}
+      <DraftItems drafts={drafts} />
     </MenuButton>
   )
+}
+
+/** A component of its own, so that the drafts are compared only while the menu is open. */
+function DraftItems({ drafts }: { readonly drafts: readonly Draft[] }) {
+  return drafts.map((draft) => (
+    <MenuItem
+      key={draft.text}
+      label={draftLabel(draft, drafts)}
+      onChoose={() => openDraft(draft)}
+    />
+  ))
 }
 
 /** Writes the shown run down as a scenario, which takes a while if the run is long. */
