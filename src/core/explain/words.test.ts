@@ -13,7 +13,7 @@ it.each([
 })
 
 it('a short append has no ellipsis, which would look like a text that is cut', () => {
-  expect(shortOperation({ type: 'append', key: 'x', value: 'a b' })).toBe("x+'a b'")
+  expect(shortOperation({ type: 'append', key: 'my x', value: 'a b' })).toBe("“my x”+'a b'")
 })
 
 it('a short command quotes its texts, so that a sentence shows where they end', () => {

@@ -6,9 +6,9 @@ import type { Peer } from '../server/messages'
 
 /** Fits into a column of the log grid: `x=5`. */
 export function shortOperation(operation: Operation): string {
-  // An append has quotes of its own, which tell it from an increment.
-  const say = operation.type === 'append' ? shortened : quoted
-  return definitionOf(operation).abbreviate(withTexts(operation, say))
+  // An append's value has quotes of its own, which tell it from an increment.
+  const writeValue = operation.type === 'append' ? shortened : quoted
+  return definitionOf(operation).abbreviate(withTexts(operation, quoted, writeValue))
 }
 
 /** `index 9`, `9 to 12`. */

@@ -28,6 +28,7 @@ describe('a command line', () => {
     ['put "my key" \'two words\'', { type: 'put', key: 'my key', value: 'two words' }],
     ['put x "a \\"quoted\\" word"', { type: 'put', key: 'x', value: 'a "quoted" word' }],
     ['put x ""', { type: 'put', key: 'x', value: '' }],
+    ['put x=""', { type: 'put', key: 'x', value: '' }],
     ["put x it's", { type: 'put', key: 'x', value: "it's" }],
     ['put x "@S2"', { type: 'put', key: 'x', value: '@S2' }],
     ['put x＝1', { type: 'put', key: 'x', value: '1' }],
