@@ -122,8 +122,9 @@ function useOriginal(name: string | null): { readonly name: string; readonly tex
     resumeDraft(original)
     // If the address went on naming the lesson, a reload would put it in the place of another text.
     return scenarioStore.subscribe((now, before) => {
-      if (now.name !== before.name && now.name !== original.name)
-        navigate(viewStore, { page: 'edit', name: null, step: null })
+      const isRenamed = now.name !== before.name && now.name !== original.name
+      const isOpenedFile = !now.isTyped && now.text !== original.text
+      if (isRenamed || isOpenedFile) navigate(viewStore, { page: 'edit', name: null, step: null })
     })
   }, [original, viewStore])
   return original

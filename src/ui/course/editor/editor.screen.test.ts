@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import { openScenarioFile } from '../../../playground/store/scenario-store'
 import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
@@ -40,10 +41,19 @@ describe('the editor of lessons', () => {
 
   it('drops a lesson’s name from its address when another text is opened, so that a reload keeps that text', async () => {
     const app = await openSlides('#/edit/one-server')
+    const entries = history.length
     await app.press('Examples')
     await app.press('Electing a leader')
     await arrivesAt('#/edit')
     expect(editor().state.doc.toString()).toBe(courseText('first-leader'))
+    expect(history.length).toBe(entries)
+  })
+
+  it('drops that name also for a file that has the same one', async () => {
+    await openSlides('#/edit/one-server')
+    await says(/./u)
+    await openScenarioFile(new File([shortLesson], 'one-server.raft'))
+    await arrivesAt('#/edit')
   })
 
   it('begins with a text that is a lesson', async () => {
