@@ -29,15 +29,21 @@ beforeEach(() => {
 // Test files share their modules, and the last page's store would go on saving in the next file.
 afterAll(() => void vi.resetModules())
 
-it('drafts with the same title are told apart by a line that only one of them has', async () => {
+it('drafts with the same title are told apart by words that only one of them has', async () => {
   const { draftLabel } = await reload()
-  const drafts = ['crash S1', 'crash S2', 'title "Mine"'].map((line) => ({
+  const drafts = [
+    'crash S1',
+    '# This is my version number one',
+    '# This is my version number two',
+    'title "Mine"',
+  ].map((line) => ({
     name: 'scenario',
     text: `cluster S1 S2\n${line}`,
   }))
   expect(drafts.map((draft) => draftLabel(draft, drafts))).toEqual([
     'scenario, 2 lines, with “crash S1”',
-    'scenario, 2 lines, with “crash S2”',
+    'scenario, 2 lines, with “number one”',
+    'scenario, 2 lines, with “number two”',
     'Mine, 2 lines',
   ])
 })

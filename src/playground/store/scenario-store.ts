@@ -57,16 +57,28 @@ export function scenarioTitle({ name, text }: Draft): string {
   return /^[ \t]*title[ \t]+"([^"\n]+)"/mu.exec(text)?.[1] ?? name
 }
 
-/** What a list of drafts calls one of them. If others have its title, it quotes a line that none of those has. */
+/** What a list of drafts calls one of them. If others have its title, it quotes its own words, where it has some. */
 export function draftLabel(draft: Draft, listed: readonly Draft[]): string {
   const title = scenarioTitle(draft)
-  const lines = linesOf(draft.text)
-  const label = `${title}, ${count(lines.length, 'line')}`
+  const label = `${title}, ${count(linesOf(draft.text).length, 'line')}`
   const namesakes = listed.filter((each) => each !== draft && scenarioTitle(each) === title)
-  if (namesakes.length === 0) return label
-  const theirs = new Set(namesakes.flatMap(({ text }) => linesOf(text)))
-  const own = lines.find((line) => line.trim() !== '' && !theirs.has(line))
-  return own === undefined ? label : `${label}, with “${shortened(own.trim())}”`
+  const own = namesakes.length === 0 ? null : ownWords(draft, namesakes)
+  return own === null ? label : `${label}, with “${shortened(own)}”`
+}
+
+/** A draft's first line that none of the others has, from one word before the first that differs. */
+function ownWords(draft: Draft, others: readonly Draft[]): string | null {
+  const trimmedLines = ({ text }: Draft) => linesOf(text).map((line) => line.trim())
+  const theirs = others.flatMap(trimmedLines)
+  const words = trimmedLines(draft)
+    .find((line) => line !== '' && !theirs.includes(line))
+    ?.split(' ')
+  if (words === undefined) return null
+  const firstOwn = words.findIndex((_, i) => {
+    const start = words.slice(0, i + 1).join(' ')
+    return !theirs.some((line) => line.startsWith(start))
+  })
+  return words.slice(Math.max(0, firstOwn - 1)).join(' ')
 }
 
 /**
