@@ -85,9 +85,9 @@ function Examples() {
   )
 }
 
+/** It stays when the last draft is opened, because its button then has the keyboard's focus. */
 function Drafts() {
   const drafts = useFrameStore(scenarioStore, allDrafts)
-  if (drafts.length === 0) return null
   return (
     <MenuButton name={`Your drafts (${drafts.length})`} className={controls.small}>
       <DraftItems drafts={drafts} />
@@ -97,6 +97,10 @@ function Drafts() {
 
 /** A component of its own, so that the drafts are compared only while the menu is open. */
 function DraftItems({ drafts }: { readonly drafts: readonly Draft[] }) {
+  if (drafts.length === 0) {
+    const whyNot = 'A text that you have typed is kept here when you open another one.'
+    return <MenuItem label="No other texts of yours" whyNot={whyNot} onChoose={() => {}} />
+  }
   return drafts.map((draft) => (
     <MenuItem
       key={draft.text}
