@@ -115,9 +115,9 @@ function addressWithoutStep(page: Page): string {
   return formatRoute('step' in page ? { ...page, step: null } : page)
 }
 
-/** A link's entry goes to the page that it opens, and the editor keeps its entry when it drops a lesson's name. */
+/** A link's entry goes to the page that it opens, and the editor is one place, whichever text it has. */
 function isAnotherPlace(from: Page, to: Page): boolean {
-  if (from.page === 'edit' && to.page === 'edit' && to.name === null) return false
+  if (from.page === 'edit' && to.page === 'edit') return false
   return from.page !== 'link' && addressWithoutStep(from) !== addressWithoutStep(to)
 }
 

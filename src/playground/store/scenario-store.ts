@@ -151,11 +151,16 @@ export function openDraft(draft: Draft): void {
   scenarioStore.setState({ ...draft, isTyped: true, drafts })
 }
 
+/** Whether the editor has a lesson's own text, or what the user has typed under its name. */
+export function isVersionOf(original: Draft, { name, text, isTyped }: ScenarioText): boolean {
+  return text === original.text || (isTyped && name === original.name)
+}
+
 /** Opens a lesson for editing: the user's draft of it if there is one, else the original. */
 export function resumeDraft(original: Draft): void {
-  const { name, text, isTyped, drafts, otherDrafts } = scenarioStore.getState()
-  if (isTyped && (name === original.name || text === original.text)) return
-  const found = [...drafts, ...otherDrafts].find((each) => each.name === original.name)
+  const now = scenarioStore.getState()
+  if (now.isTyped && isVersionOf(original, now)) return
+  const found = [...now.drafts, ...now.otherDrafts].find((each) => each.name === original.name)
   if (found === undefined) openScenario(original.text, original.name)
   else openDraft(found)
 }

@@ -15,6 +15,7 @@ import { navigate } from '../../../playground/store/navigate'
 import { firstPosition, isLinked, lessonPage, type StepLabel } from '../../../route'
 import {
   editScenario,
+  isVersionOf,
   openScenario,
   resumeDraft,
   scenarioStore,
@@ -117,16 +118,16 @@ function useOriginal(name: string | null): { readonly name: string; readonly tex
     if (name === null || text === undefined) return null
     return { name: isLinked(name) ? `lesson-${Math.abs(digest(text)).toString(36)}` : name, text }
   }, [name])
+  const isInAddress = name !== null && !isLinked(name)
   useLayoutEffect(() => {
     if (original === null) return undefined
     resumeDraft(original)
+    if (!isInAddress) return undefined
     // If the address went on naming the lesson, a reload would put it in the place of another text.
-    return scenarioStore.subscribe((now, before) => {
-      const isRenamed = now.name !== before.name && now.name !== original.name
-      const isOpenedFile = !now.isTyped && now.text !== original.text
-      if (isRenamed || isOpenedFile) navigate(viewStore, { page: 'edit', name: null, step: null })
+    return scenarioStore.subscribe((now) => {
+      if (!isVersionOf(original, now)) navigate(viewStore, { page: 'edit', name: null, step: null })
     })
-  }, [original, viewStore])
+  }, [original, isInAddress, viewStore])
   return original
 }
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
+import { navigate } from '../../../playground/store/navigate'
 import { openScenarioFile } from '../../../playground/store/scenario-store'
 import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
@@ -54,6 +55,20 @@ describe('the editor of lessons', () => {
     await says(/./u)
     await openScenarioFile(new File([shortLesson], 'one-server.raft'))
     await arrivesAt('#/edit')
+  })
+
+  it('goes back to the user’s own lesson, after they have played it and typed on', async () => {
+    const app = await openSlides('#/edit')
+    await says(/^S1 has won/u)
+    type(shortLesson)
+    await app.press('Play as a lesson')
+    await arrivesAt(scenarioLink(shortLesson))
+    navigate(app.viewStore, { page: 'edit', name: scenarioLink(shortLesson), step: null })
+    await sees('Edit a lesson')
+    await waitFor(() => type(`${shortLesson}\nsay "More."`))
+    await sees('Show the original')
+    await app.press('Close the editor')
+    await arrivesAt(scenarioLink(shortLesson))
   })
 
   it('begins with a text that is a lesson', async () => {
