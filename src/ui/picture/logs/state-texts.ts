@@ -31,8 +31,9 @@ export interface ShownValue {
 const restMark: ShownValue = { key: null, text: '…' }
 const restLength = ' …'.length
 
-export function valueTexts(server: Server, room: number, lines = 1): readonly string[] {
-  return shownValues(server, room, lines).map(({ text }) => text)
+/** The values that fit into one line. */
+function valueTexts(server: Server, room: number): readonly string[] {
+  return shownValues(server, room, 1).map(({ text }) => text)
 }
 
 /**

@@ -6,7 +6,7 @@ import { newWorld } from '../../../../core/world/new-world'
 import { parseScenario } from '../../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../../runtime/scenario/run/run'
-import { textLengths, valueTexts, voterTexts } from '../../logs/state-texts'
+import { shownValues, textLengths, voterTexts } from '../../logs/state-texts'
 import { serverView } from '../../../parts/server/server-view'
 import { openStores } from '../../../parts/stores'
 import { usualSpec } from '../../../parts/picture-context'
@@ -102,6 +102,9 @@ describe('the clients on the stage', () => {
   })
 })
 
+const valueTexts = (...args: Parameters<typeof shownValues>) =>
+  shownValues(...args).map(({ text }) => text)
+
 it.each([
   ['put A x=1 @S1', ['', '', '']],
   ['put A x=1 @S1; settle; crash S3; restart S3; hb S1; deliver AE S1>S2', ['x=1', 'x=1', '']],
@@ -111,7 +114,7 @@ it.each([
   ],
 ])('each row has the values that its server has applied after %s', async (lines, values) => {
   const { slots } = await after(lines)
-  expect(slots.map(({ server }) => server && valueTexts(server, 11).join(' '))).toEqual(values)
+  expect(slots.map(({ server }) => server && valueTexts(server, 11, 1).join(' '))).toEqual(values)
 })
 
 it.each([
