@@ -2,7 +2,7 @@ import { withTexts } from '../core/kv/operation'
 import { describeOperation } from '../core/kv/spelling'
 import { endOf, valueAfter } from './contradiction'
 import { type HistoryOperation, initialClient } from './history'
-import { describeKeys, describeSeen, shorten } from './linearizability-words'
+import { describeKeys, describeSeen, shorten, showText } from './linearizability-words'
 import { hasFailed, writtenValue, type ValueOrigin } from './value-origin'
 
 /** A sentence quotes up to this many of the answers that the wrong one contradicts. */
@@ -68,7 +68,7 @@ function placeOf({ response, failure, callLine, client }: HistoryOperation): str
   return (response ?? failure)?.place ?? call
 }
 
-const show = (text: string | null): string => (text === null ? 'absent' : shorten(text) || '""')
+const show = (text: string | null): string => (text === null ? 'absent' : showText(text))
 
 function describeAnswer(each: HistoryOperation, isPremise = false): string {
   const place = each.response?.place
@@ -97,7 +97,9 @@ function describeFact(each: HistoryOperation, isPremise: boolean): string {
     if (operation.type === 'get') return `${client} read ${value === null ? 'that ' : ''}${fact}`
     if (isPremise || response?.seen.type === 'kind') return `${client} was told that ${fact}`
   }
-  const request = describeOperation({ ...withTexts(operation, shorten), key })
+  // An append's value has quotes of its own.
+  const writeValue = operation.type === 'append' ? shorten : showText
+  const request = describeOperation({ ...withTexts(operation, writeValue), key })
   return value !== undefined && (operation.type === 'put' || operation.type === 'delete')
     ? `${client} was told that ${request} replaced ${seen}`
     : `${client} got ${seen} for ${request}`

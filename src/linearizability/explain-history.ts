@@ -8,7 +8,7 @@ import { type History, type HistoryOperation, initialClient } from './history'
 import type { Longest } from './key-search'
 import { isBlind } from './kv-model'
 import { checkKeys, type Verdict } from './linearizability'
-import { describeKeys, describeVerdict, shorten } from './linearizability-words'
+import { describeKeys, describeVerdict, shorten, showText } from './linearizability-words'
 import {
   findValueOrigin,
   hasFailed,
@@ -255,7 +255,7 @@ function hasEarlierWrite({ operations }: History, blamed: HistoryOperation): boo
 
 function describeFirstValue({ assumed = null, isRegister }: History, key: string): string {
   const subject = isRegister === true ? 'the register' : describeKeys([key])
-  return ` The first value of ${subject} was assumed to be ${assumed === null ? 'nil (absent)' : shorten(assumed) || '""'}.`
+  return ` The first value of ${subject} was assumed to be ${assumed === null ? 'nil (absent)' : showText(assumed)}.`
 }
 
 /** What stands before the sentence of an illegal history: "Not linearizable, unless lines are missing: ". */

@@ -1,3 +1,4 @@
+import { innerQuoteIfNeeded, quoteIfNeeded } from '../core/explain/words'
 import { definitionOf, withTexts, type Operation } from '../core/kv/operation'
 import { describeOperation, spellingOf } from '../core/kv/spelling'
 import { printable } from '../core/lib/printable'
@@ -47,7 +48,7 @@ export function describeMissedWrite(verdict: Verdict): string | null {
   const value = valueAfter(write)
   if (value === undefined) return null
   const source = isInitial ? '' : ` after ${callName(write)}`
-  return `${describeAnswer(stuck)}, although ${key} was already ${shorten(value ?? 'absent')}${source}.`
+  return `${describeAnswer(stuck)}, although ${key} was already ${showText(value ?? 'absent')}${source}.`
 }
 
 /** Names the answer that fits no order, and the last one that does fit. */
@@ -65,10 +66,10 @@ function describeAnswer(call: HistoryOperation): string {
   if (seen?.type !== 'outcome') return `${name} ${seen?.kind === 'ok' ? 'succeeded' : 'failed'}`
   const { outcome } = seen
   if ('actual' in outcome)
-    return `${name} failed on finding ${shorten(outcome.actual ?? 'nothing')}`
+    return `${name} failed on finding ${showText(outcome.actual ?? 'nothing')}`
   if (outcome.type !== 'ok') return `${name} failed`
   const verbs: Partial<Record<Operation['type'], string>> = { put: 'replaced', delete: 'removed' }
-  return `${name} ${verbs[call.operation.type] ?? 'returned'} ${shorten(outcome.value ?? 'nothing')}`
+  return `${name} ${verbs[call.operation.type] ?? 'returned'} ${showText(outcome.value ?? 'nothing')}`
 }
 
 function callName(call: HistoryOperation): string {
@@ -80,10 +81,10 @@ function senderOf({ client }: HistoryOperation): string {
   return shorten(client.split('.')[0] ?? '')
 }
 
-function operationName(call: HistoryOperation): string {
-  const operation = withTexts(call.operation, shorten)
-  if (operation.type === 'put') return describeOperation(operation)
-  return `“${spellingOf(operation).describe(operation)}”`
+function operationName({ operation }: HistoryOperation): string {
+  if (operation.type === 'put') return describeOperation(withTexts(operation, showText))
+  const inner = (text: string) => innerQuoteIfNeeded(shorten(text))
+  return `“${spellingOf(operation).describe(withTexts(operation, inner))}”`
 }
 
 /** How many undecided keys the sentence lists. */
@@ -92,9 +93,9 @@ const maxListed = 4
 export function describeSeen(seen: Observation, absent = '∅'): string {
   if (seen.type === 'kind') return seen.kind
   const { outcome } = seen
-  if (outcome.type === 'ok') return shorten(outcome.value ?? absent)
+  if (outcome.type === 'ok') return showText(outcome.value ?? absent)
   return 'actual' in outcome
-    ? `${outcome.type} (${shorten(outcome.actual ?? absent)})`
+    ? `${outcome.type} (${showText(outcome.actual ?? absent)})`
     : outcome.type
 }
 
@@ -106,9 +107,14 @@ export function shorten(text: string): string {
   return printable(text.length <= maxLength ? text : `${text.slice(0, head)}…${text.slice(-tail)}`)
 }
 
+/** A key or value, shortened, and quoted if it needs that. A register's strings have the quotes of their file already. */
+export function showText(text: string): string {
+  return text.startsWith('"') ? shorten(text) : quoteIfNeeded(shorten(text))
+}
+
 /** `x`, `key 7`, `keys 4, 5 and 6`. A key that is no word would be taken for a value. */
 export function describeKeys(keys: readonly string[], max = Infinity): string {
-  const names = keys.slice(0, max).map((key) => shorten(key) || '""')
+  const names = keys.slice(0, max).map(showText)
   if (keys.length > max) names.push(`${keys.length - max} more`)
   const last = names.pop() ?? ''
   if (names.length > 0) return `keys ${names.join(', ')} and ${last}`

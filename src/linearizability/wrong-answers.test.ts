@@ -23,3 +23,13 @@ it('names the write that a stale read has missed', () => {
     'B read x as absent after A was told that “set x=9 if it is absent” is done.',
   ])
 })
+
+it('quotes keys and values that contain spaces', () => {
+  const operations = [
+    answered('A', { type: 'append', key: 'my x', value: 'a b' }, 'a b', 1),
+    answered('B', { type: 'get', key: 'my x' }, 'c d', 3),
+  ]
+  expect(findWrongAnswers(operations).wrong.map(({ sentence }) => sentence)).toEqual([
+    'B read key “my x” as “c d” after A was told that “append ‘a b’ to ‘my x’” is done.',
+  ])
+})

@@ -4,7 +4,7 @@ import { definitionOf, withTexts, type Command, type Operation, type Reply } fro
 import { spellingOf } from '../kv/spelling'
 import { asText, entryAt, lastIndex, logIndex, termAt, type Entry, type Log } from '../raft/index'
 import type { Settled } from '../world/applied'
-import { listed, peerName, quoted, shortened, shortOperation } from './words'
+import { innerQuoteIfNeeded, listed, peerName, quoted, shortened, shortOperation } from './words'
 
 /** An operation in words, with long keys and values shortened: `append 1 to x`. */
 export function describeOperation(operation: Operation): string {
@@ -35,8 +35,7 @@ export function commandName(operation: Operation): string {
 
 /** `“append ‘a b’ to log”` */
 export function inQuotes(operation: Operation): string {
-  const inner = (text: string) =>
-    quoted(text) === shortened(text) ? shortened(text) : `‘${shortened(text)}’`
+  const inner = (text: string) => innerQuoteIfNeeded(shortened(text))
   return `“${spellingOf(operation).describe(withTexts(operation, inner))}”`
 }
 

@@ -60,10 +60,23 @@ export function shortened(text: string): string {
   return ellipsize(start, longest, longest - 1)
 }
 
-/** Shortens a text, and quotes it if what is left contains spaces or is empty. */
+/** Shortens a text, and quotes it if what is left needs that. */
 export function quoted(text: string): string {
-  const short = shortened(text)
-  return short === '' || /\s/.test(short) ? `“${short}”` : short
+  return quoteIfNeeded(shortened(text))
+}
+
+/** Quotes a text that contains spaces or is empty, so that a reader sees where it ends. */
+export function quoteIfNeeded(text: string): string {
+  return needsQuotes(text) ? `“${text}”` : text
+}
+
+/** The same for a text that stands inside another quotation. */
+export function innerQuoteIfNeeded(text: string): string {
+  return needsQuotes(text) ? `‘${text}’` : text
+}
+
+function needsQuotes(text: string): boolean {
+  return text === '' || /\s/.test(text)
 }
 
 /** World time per real time: `1/20×`. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { emptyStore } from '../../core/kv/store'
 import { entries, set } from '../../core/lib/persistent-map'
 import { configurationOf, logIndex, serverId } from '../../core/raft/index'
 import { defaultLinkRule } from '../../core/server/links'
@@ -138,6 +139,14 @@ describe('actions on a server', () => {
     const world = worlds[when]
     const offer = offerOf<ServerSubject>(actions.server[id], { world, slot: slotIn(world, server) })
     expect(outcomeOf(offer)).toEqual(expected)
+  })
+
+  it('get names the key that it reads, in quotes if it has spaces', () => {
+    const store = { ...emptyStore(), values: set(emptyStore().values, 'my x', '1') }
+    const committed = { ...sample.committed, index: logIndex(0) }
+    const world = { ...withServerChange('S1', { store }), committed }
+    const { hint } = offerOf(actions.server.get, { world, slot: slotIn(world, 'S2') })
+    expect(hint).toBe('Sends “get ‘my x’” to S2, and to no other server')
   })
 
   it('promote needs a leader that listens', () => {

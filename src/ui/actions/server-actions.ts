@@ -1,3 +1,4 @@
+import { inQuotes } from '../../core/explain/operation-words'
 import { isVoter, type ReadMode, type ServerId } from '../../core/raft/index'
 import { dropsNext, isCut } from '../../core/server/links'
 import { whyBusy } from '../../core/world/next-events'
@@ -169,7 +170,8 @@ function readAction(label: string, mode: ReadMode | null, note: string): Action<
     label,
     searchLabel: ({ slot }) =>
       `${mode === null ? 'Get from' : 'Get from the memory of'} ${slot.id}`,
-    hint: ({ world, slot }) => `Sends “get ${lastWrittenKey(world)}” to ${slot.id}, ${note}`,
+    hint: ({ world, slot }) =>
+      `Sends ${inQuotes({ type: 'get', key: lastWrittenKey(world) })} to ${slot.id}, ${note}`,
     requests: ({ world, slot }) => [
       { type: 'get', key: lastWrittenKey(world), server: slot.id, mode, as: null },
     ],

@@ -5,7 +5,7 @@ import {
   sentenceWithAdvice,
   type ExplainedHistory,
 } from '../../../linearizability/explain-history'
-import { shorten } from '../../../linearizability/linearizability-words'
+import { showText } from '../../../linearizability/linearizability-words'
 import { Icon } from '../../parts/Icon'
 import { scaledSvg } from '../../parts/text-scale'
 import { useScaledSize } from '../../parts/use-size'
@@ -183,7 +183,7 @@ function KeyFilter({ history: { operations, contradiction }, filter, onChange }:
       )}
       {keys.map((key) => (
         <option key={key} value={`key:${key}`} translate="no">
-          Key {shorten(key)}
+          Key {showText(key)}
         </option>
       ))}
     </select>

@@ -86,6 +86,7 @@ describe('the bars of a history', () => {
 
   it.each<[string, Operation, Observation]>([
     ['A: read → 7', get, ok('7')],
+    ['A: read → "a b"', get, ok('"a b"')],
     ['A: read', get, { type: 'kind', kind: 'ok' }],
     ['A: put 1', put, ok('7')],
     ['A: delete', { type: 'delete', key: 'x' }, ok('7')],
@@ -99,6 +100,12 @@ describe('the bars of a history', () => {
   it.each<[string, Operation, Observation]>([
     ['A: x=2 if absent', { type: 'cas', key: 'x', expected: null, value: '2' }, ok('2')],
     ['A: append 2 to x → 12', { type: 'append', key: 'x', value: '2' }, ok('12')],
+    [
+      'A: append “b c” to “my x” → “a b c”',
+      { type: 'append', key: 'my x', value: 'b c' },
+      ok('a b c'),
+    ],
+    ['A: get x → “”', get, ok('')],
     ['A: get x → absent', get, { type: 'outcome', outcome: { type: 'ok', value: null } }],
   ])('have the plain title "%s"', (title, operation, seen) => {
     expect(draw({ bars: [barOf(10, 11, operation, seen)] }).texts('title')).toEqual([title])

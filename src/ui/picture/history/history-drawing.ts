@@ -1,7 +1,7 @@
 import { clientName } from '../../../linearizability/contradiction-words'
 import type { HistoryOperation } from '../../../linearizability/history'
 import { kindOf, overwrites } from '../../../linearizability/kv-model'
-import { describeSeen, shorten } from '../../../linearizability/linearizability-words'
+import { describeSeen, showText } from '../../../linearizability/linearizability-words'
 import { count } from '../../../core/explain/words'
 import { type Operation, withTexts } from '../../../core/kv/operation'
 import { describeOperation } from '../../../core/kv/spelling'
@@ -210,7 +210,7 @@ export function labelOf(
   { isRegister }: Pick<Scale, 'isRegister'>,
   isTight = false,
 ): string {
-  const short = withTexts(operation, shorten)
+  const short = withTexts(operation, showText)
   const inFull = isTight && short.type === 'get' ? short.key : operationLabel(short)
   const asked = isRegister ? registerLabel(short) : inFull
   if (failure !== undefined) return isTight ? asked : `${asked}, failed`
@@ -221,7 +221,7 @@ export function labelOf(
   const kind = kindOf(seen)
   // A mismatch is told with the value that was found.
   const answer =
-    kind === 'ok' || kind === 'mismatch' ? describeSeen(seen, 'absent') || '""' : failures[kind]
+    kind === 'ok' || kind === 'mismatch' ? describeSeen(seen, 'absent') : failures[kind]
   return `${asked}${isTight ? '→' : ' → '}${answer}`
 }
 

@@ -1,5 +1,6 @@
 import { Fragment, type CSSProperties } from 'react'
 
+import { quoteIfNeeded } from '../../../core/explain/words'
 import controls from '../../parts/Controls.module.css'
 import { Icon } from '../../parts/Icon'
 import { EntryCell } from '../../picture/logs/EntryCell'
@@ -94,7 +95,7 @@ function Side({ state, side, name }: SideProps) {
             <Fragment key={key}>
               {i > 0 && ', '}
               <span data-differs translate="no">
-                {key}={found[side] ?? '–'}
+                {quoteIfNeeded(key)}={quoteIfNeeded(found[side] ?? '–')}
               </span>
             </Fragment>
           ))}

@@ -7,7 +7,7 @@ import figure8 from '../../../runtime/scenario/testing/stories/figure-8.raft?raw
 import { BranchesSection } from '../debugger/BranchesSection'
 import { CompareView } from './CompareView'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { all, rowsOf, textsOf } from '../../app/testing/read-page'
+import { all, rowsOf, seesTexts, textsOf } from '../../app/testing/read-page'
 
 let stores: OpenedApp
 
@@ -46,6 +46,16 @@ const chosen = () =>
   )
 
 describe('two branches side by side', () => {
+  it('show the values that differ, in quotes if they have spaces', async () => {
+    await open(
+      'cluster S1\ntimeout S1\nput A x=1 @S1\nmark put\nput B x=2 @S1\nfork put',
+      CompareView,
+    )
+    const put = { type: 'put', key: 'x', value: 'a b', mode: null } as const
+    await stores.cluster.request({ ...put, server: serverId('S1'), as: { client: 'A', serial: 2 } })
+    await seesTexts(`${view} td > p`, ['x=“a b”', 'x=2'])
+  })
+
   it('are the one that is shown and the one it left, with both ends of Figure 8', async () => {
     await open(bothEnds, CompareView)
     await one(`${view} tr[data-row]`)

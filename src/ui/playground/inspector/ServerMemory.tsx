@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
 
-import { count, grouped } from '../../../core/explain/words'
+import { count, grouped, quoteIfNeeded } from '../../../core/explain/words'
 import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
 import { ellipsize, escapeControls } from '../../../core/lib/printable'
 import { lastPosition, micros, type Leader, type ServerId } from '../../../core/raft/index'
@@ -161,8 +161,7 @@ const Values = memo(function Values({ values }: { readonly values: PersistentMap
 /** Like `quoted`, but with room for more of the text than a sentence has. */
 function storedText(text: string): string {
   const start = escapeControls(text.slice(0, maxTextLength + 1), '')
-  const shown = ellipsize(start, maxTextLength)
-  return shown === '' || /\s/u.test(shown) ? `“${shown}”` : shown
+  return quoteIfNeeded(ellipsize(start, maxTextLength))
 }
 
 /** Figure 2's volatile state on leaders, with a column for each other server. */

@@ -1,3 +1,4 @@
+import { quoted } from '../../../core/explain/words'
 import { entries, get } from '../../../core/lib/persistent-map'
 import { entriesOf } from '../../../core/raft/index'
 import { operationIn } from '../../../core/server/execute'
@@ -51,7 +52,7 @@ export const whatIfMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Gr
     const { world, parts } = subject
     const key = lastWrittenKey(world)
     return [
-      toEachLeader(world, parts, `Read ${key}`, (server) => {
+      toEachLeader(world, parts, `Read ${quoted(key)}`, (server) => {
         return { type: 'get', key, server, mode: null, as: freeClient(subject) }
       }),
       parts.has('timers') ? [onSelected('timeOut', subject)] : [],

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 
+import { quoted } from '../../../core/explain/words'
 import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
 import { lastIndex, type ServerId } from '../../../core/raft/index'
 import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
@@ -137,11 +138,14 @@ const mostValues = 12
 
 function Values({ of }: { readonly of: PersistentMap<string> }) {
   const some: string[] = []
-  for (const [key, value] of entries(of)) if (some.push(`${key}=${value}`) === mostValues) break
+  for (const [key, value] of entries(of)) {
+    if (some.length === mostValues) break
+    some.push(`${quoted(key)}=${quoted(value)}`)
+  }
   return (
     <ul className={styles.values} aria-label="Values">
-      {some.toSorted().map((value) => (
-        <li key={value} translate="no">
+      {some.toSorted().map((value, i) => (
+        <li key={i} translate="no">
           {value}
         </li>
       ))}

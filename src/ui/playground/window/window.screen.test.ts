@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
-import { s2 } from '../../../core/server/testing/servers'
+import { s1, s2 } from '../../../core/server/testing/servers'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import * as windows from '../../../runtime/cluster/windows/open-window'
@@ -47,6 +47,17 @@ describe('the window of a server', () => {
     await app.press('Restart')
     expect(app.requests.at(-1)).toEqual({ type: 'restart', server: 'S2' })
     await becomes(() => textsOf('header'), ['S2 follower term 1'])
+  })
+
+  it('quotes a value that has spaces', async () => {
+    const only = createElement(ServerWindow, { id: s1 })
+    const app = await openApp('#/sandbox', {
+      scenario: 'cluster S1\ntimeout S1\nput A x=1 @S1',
+      only,
+    })
+    const put = { type: 'put', key: 'x', value: 'a b', mode: null } as const
+    await app.cluster.request({ ...put, server: s1, as: { client: 'A', serial: 2 } })
+    await seesTexts('main > ul > li', ['x=“a b”'])
   })
 
   it('says so if the cluster has no such server', async () => {
