@@ -99,7 +99,7 @@ function Drafts() {
 function DraftItems({ drafts }: { readonly drafts: readonly Draft[] }) {
   if (drafts.length === 0) {
     const whyNot = 'A text that you have typed is kept here when you open another one.'
-    return <MenuItem label="No other texts of yours" whyNot={whyNot} onChoose={() => {}} />
+    return <MenuItem label="No other drafts" whyNot={whyNot} onChoose={() => {}} />
   }
   return drafts.map((draft) => (
     <MenuItem
