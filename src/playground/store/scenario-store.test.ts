@@ -35,6 +35,10 @@ it('drafts with the same title are told apart by words that only one of them has
     'crash S1',
     '# This is my version number one',
     '# This is my version number two',
+    'expect S1.role=candidate S2.role=leader',
+    'expect S1.role=candidate S2.role=follower',
+    'node S1 log=1,1,1,2,2,2,3,3,3,4',
+    'node S1 log=1,1,1,2,2,2,3,3,3,5',
     'title "Mine"',
   ].map((line) => ({
     name: 'scenario',
@@ -44,6 +48,10 @@ it('drafts with the same title are told apart by words that only one of them has
     'scenario, 2 lines, with “crash S1”',
     'scenario, 2 lines, with “number one”',
     'scenario, 2 lines, with “number two”',
+    'scenario, 2 lines, with “S2.role=leader”',
+    'scenario, 2 lines, with “S2.role=follower”',
+    'scenario, 2 lines, with “…2,2,2,3,3,3,4”',
+    'scenario, 2 lines, with “…2,2,2,3,3,3,5”',
     'Mine, 2 lines',
   ])
 })

@@ -57,7 +57,7 @@ export function scenarioTitle({ name, text }: Draft): string {
   return /^[ \t]*title[ \t]+"([^"\n]+)"/mu.exec(text)?.[1] ?? name
 }
 
-/** What a list of drafts calls one of them. If others have its title, it quotes its own words, where it has some. */
+/** A draft's label in a list. If other drafts have the same title, the label quotes words that only this one has. */
 export function draftLabel(draft: Draft, listed: readonly Draft[]): string {
   const title = scenarioTitle(draft)
   const label = `${title}, ${count(linesOf(draft.text).length, 'line')}`
@@ -66,19 +66,27 @@ export function draftLabel(draft: Draft, listed: readonly Draft[]): string {
   return own === null ? label : `${label}, with “${shortened(own)}”`
 }
 
-/** A draft's first line that none of the others has, from one word before the first that differs. */
+/** How many characters a quote may show before the first one that differs. */
+const leadLength = 12
+
+/** A draft's first line that none of the others has, from shortly before the first character that differs. */
 function ownWords(draft: Draft, others: readonly Draft[]): string | null {
   const trimmedLines = ({ text }: Draft) => linesOf(text).map((line) => line.trim())
   const theirs = others.flatMap(trimmedLines)
-  const words = trimmedLines(draft)
-    .find((line) => line !== '' && !theirs.includes(line))
-    ?.split(' ')
-  if (words === undefined) return null
-  const firstOwn = words.findIndex((_, i) => {
-    const start = words.slice(0, i + 1).join(' ')
-    return !theirs.some((line) => line.startsWith(start))
-  })
-  return words.slice(Math.max(0, firstOwn - 1)).join(' ')
+  const own = trimmedLines(draft).find((line) => line !== '' && !theirs.includes(line))
+  if (own === undefined) return null
+  let sameLength = 0
+  for (const line of theirs) sameLength = Math.max(sameLength, commonPrefixLength(own, line))
+  const start = sameLength - leadLength
+  if (start <= 0) return own
+  const space = own.slice(0, sameLength).indexOf(' ', start)
+  return space === -1 ? `…${own.slice(start)}` : own.slice(space + 1)
+}
+
+function commonPrefixLength(a: string, b: string): number {
+  let length = 0
+  while (length < a.length && a[length] === b[length]) length++
+  return length
 }
 
 /**
