@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 
-import { quoted } from '../../../core/explain/words'
+import { quoteIfNeeded } from '../../../core/explain/words'
 import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
 import { lastIndex, type ServerId } from '../../../core/raft/index'
 import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
@@ -140,12 +140,12 @@ function Values({ of }: { readonly of: PersistentMap<string> }) {
   const some: string[] = []
   for (const [key, value] of entries(of)) {
     if (some.length === mostValues) break
-    some.push(`${quoted(key)}=${quoted(value)}`)
+    some.push(`${quoteIfNeeded(key)}=${quoteIfNeeded(value)}`)
   }
   return (
     <ul className={styles.values} aria-label="Values">
-      {some.toSorted().map((value, i) => (
-        <li key={i} translate="no">
+      {some.toSorted().map((value) => (
+        <li key={value} translate="no">
           {value}
         </li>
       ))}

@@ -49,15 +49,20 @@ describe('the window of a server', () => {
     await becomes(() => textsOf('header'), ['S2 follower term 1'])
   })
 
-  it('quotes a value that has spaces', async () => {
+  it('shows a value whole, in quotes if it has spaces', async () => {
     const only = createElement(ServerWindow, { id: s1 })
     const app = await openApp('#/sandbox', {
       scenario: 'cluster S1\ntimeout S1\nput A x=1 @S1',
       only,
     })
-    const put = { type: 'put', key: 'x', value: 'a b', mode: null } as const
+    const put = {
+      type: 'put',
+      key: 'x',
+      value: 'longer than a sentence would show',
+      mode: null,
+    } as const
     await app.cluster.request({ ...put, server: s1, as: { client: 'A', serial: 2 } })
-    await seesTexts('main > ul > li', ['x=“a b”'])
+    await seesTexts('main > ul > li', ['x=“longer than a sentence would show”'])
   })
 
   it('says so if the cluster has no such server', async () => {
