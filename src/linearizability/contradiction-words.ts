@@ -1,4 +1,4 @@
-import { withTexts } from '../core/kv/operation'
+import { withQuotedTexts } from '../core/explain/words'
 import { describeOperation } from '../core/kv/spelling'
 import { endOf, valueAfter } from './contradiction'
 import { type HistoryOperation, initialClient } from './history'
@@ -97,9 +97,7 @@ function describeFact(each: HistoryOperation, isPremise: boolean): string {
     if (operation.type === 'get') return `${client} read ${value === null ? 'that ' : ''}${fact}`
     if (isPremise || response?.seen.type === 'kind') return `${client} was told that ${fact}`
   }
-  // An append's value has quotes of its own.
-  const writeValue = operation.type === 'append' ? shorten : showText
-  const request = describeOperation({ ...withTexts(operation, writeValue), key })
+  const request = describeOperation({ ...withQuotedTexts(operation, shorten), key })
   return value !== undefined && (operation.type === 'put' || operation.type === 'delete')
     ? `${client} was told that ${request} replaced ${seen}`
     : `${client} got ${seen} for ${request}`

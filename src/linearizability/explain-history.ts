@@ -280,7 +280,7 @@ export function sentenceWithAdvice(
     ({ operation }) => operation.key !== operations[0]?.operation.key,
   )
   return firstValue.fits
-    ? `${sentence} If it was ${value}${hasOtherKeys ? ' for every key' : ''}, check again with ${setting}.`
+    ? `${sentence} If it was ${showText(firstValue.value ?? 'nil')}${hasOtherKeys ? ' for every key' : ''}, check again with ${setting}.`
     : `${sentence} Checking again with ${setting} would not help.`
 }
 

@@ -40,6 +40,10 @@ it.each([
   ['5 was never written by another call.', call('cas [5 5]')],
   ['If it was 5, check again with --initial 5.', calls('read 5', 'write 5')],
   [`check again with --initial '"a b"'.`, call('read "a b"')],
+  [
+    'If it was “a b”, check again',
+    '{:process 0 :type :invoke :f :get :key "k"} {:process 0 :type :ok :f :get :key "k" :value "a b"}',
+  ],
   ['never written. Checking again with --initial 5 would not help.', calls('write 1', 'read 5')],
 ])('says: %s', (words, text) => {
   expect(sentenceWithAdvice(explain(text), 'commandLine')).toContain(words)

@@ -6,9 +6,17 @@ import type { Peer } from '../server/messages'
 
 /** Fits into a column of the log grid: `x=5`. */
 export function shortOperation(operation: Operation): string {
+  return definitionOf(operation).abbreviate(withQuotedTexts(operation, shortened))
+}
+
+/** An operation for a formula, with its texts shortened and quoted. */
+export function withQuotedTexts(
+  operation: Operation,
+  shorten: (text: string) => string,
+): Operation {
+  const quote = (text: string) => quoteIfNeeded(shorten(text))
   // An append's value has quotes of its own, which tell it from an increment.
-  const writeValue = operation.type === 'append' ? shortened : quoted
-  return definitionOf(operation).abbreviate(withTexts(operation, quoted, writeValue))
+  return withTexts(operation, quote, operation.type === 'append' ? shorten : quote)
 }
 
 /** `index 9`, `9 to 12`. */
