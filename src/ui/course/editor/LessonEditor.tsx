@@ -118,16 +118,14 @@ function useOriginal(name: string | null): { readonly name: string; readonly tex
     if (name === null || text === undefined) return null
     return { name: isLinked(name) ? `lesson-${Math.abs(digest(text)).toString(36)}` : name, text }
   }, [name])
-  const isInAddress = name !== null && !isLinked(name)
   useLayoutEffect(() => {
     if (original === null) return undefined
     resumeDraft(original)
-    if (!isInAddress) return undefined
-    // If the address went on naming the lesson, a reload would put it in the place of another text.
+    // If the page went on naming the lesson, a reload or “Close the editor” would lead to it instead of the new text.
     return scenarioStore.subscribe((now) => {
       if (!isVersionOf(original, now)) navigate(viewStore, { page: 'edit', name: null, step: null })
     })
-  }, [original, isInAddress, viewStore])
+  }, [original, viewStore])
   return original
 }
 

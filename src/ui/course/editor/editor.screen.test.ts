@@ -57,7 +57,7 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/edit')
   })
 
-  it('goes back to the user’s own lesson, after they have played it and typed on', async () => {
+  it('leads back to the latest text, and not to the one that was played before it', async () => {
     const app = await openSlides('#/edit')
     await says(/^S1 has won/u)
     type(shortLesson)
@@ -66,9 +66,10 @@ describe('the editor of lessons', () => {
     navigate(app.viewStore, { page: 'edit', name: scenarioLink(shortLesson), step: null })
     await sees('Edit a lesson')
     await waitFor(() => type(`${shortLesson}\nsay "More."`))
-    await sees('Show the original')
     await app.press('Close the editor')
-    await arrivesAt(scenarioLink(shortLesson))
+    await arrivesAt('#/learn')
+    await app.press(/, \d+ lines$/u)
+    await waitFor(() => expect(editor().state.doc.toString()).toContain('say "More."'))
   })
 
   it('begins with a text that is a lesson', async () => {
