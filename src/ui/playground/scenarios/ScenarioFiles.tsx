@@ -88,8 +88,9 @@ function Examples() {
 /** It stays when the last draft is opened, because its button then has the keyboard's focus. */
 function Drafts() {
   const drafts = useFrameStore(scenarioStore, allDrafts)
+  const name = drafts.length === 0 ? 'Your drafts' : `Your drafts (${drafts.length})`
   return (
-    <MenuButton name={`Your drafts (${drafts.length})`} className={controls.small}>
+    <MenuButton name={name} className={controls.small}>
       <DraftItems drafts={drafts} />
     </MenuButton>
   )

@@ -282,7 +282,7 @@ describe('the scenario in the page', () => {
     press('Your drafts (1)')
     await waitFor(() => press('test, 7 lines'))
     await waitFor(() => expect(written()).toBe(`${text}# mine\n`))
-    await becomes(() => document.activeElement?.textContent, 'Your drafts (0)')
+    await becomes(() => document.activeElement?.textContent, 'Your drafts')
   })
 
   it('lists all drafts in one menu, newest first, and loses none when an older one is opened', async () => {
