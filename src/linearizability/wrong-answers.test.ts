@@ -26,10 +26,10 @@ it('names the write that a stale read has missed', () => {
 
 it('quotes keys and values that contain spaces', () => {
   const operations = [
-    answered('A', { type: 'append', key: 'my x', value: 'a b' }, 'a b', 1),
+    answered('A', { type: 'append', key: 'my x', value: 'a  b' }, 'a  b', 1),
     answered('B', { type: 'get', key: 'my x' }, 'c d', 3),
   ]
   expect(findWrongAnswers(operations).wrong.map(({ sentence }) => sentence)).toEqual([
-    'B read key “my x” as “c d” after A was told that “append ‘a b’ to ‘my x’” is done.',
+    'B read key “my x” as “c d” after A was told that “append ‘a␣␣b’ to ‘my x’” is done.',
   ])
 })

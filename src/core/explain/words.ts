@@ -15,8 +15,9 @@ export function withQuotedTexts(
   shorten: (text: string) => string,
 ): Operation {
   const quote = (text: string) => quoteIfNeeded(shorten(text))
+  if (operation.type !== 'append') return withTexts(operation, quote)
   // An append's value has quotes of its own, which tell it from an increment.
-  return withTexts(operation, quote, operation.type === 'append' ? shorten : quote)
+  return withTexts(operation, quote, (value) => withVisibleSpaces(shorten(value)))
 }
 
 /** `index 9`, `9 to 12`. */
@@ -75,12 +76,17 @@ export function quoted(text: string): string {
 
 /** Quotes a text that contains spaces or is empty, so that a reader sees where it ends. */
 export function quoteIfNeeded(text: string): string {
-  return needsQuotes(text) ? `“${text}”` : text
+  return needsQuotes(text) ? `“${withVisibleSpaces(text)}”` : text
 }
 
 /** The same for a text that stands inside another quotation. */
 export function innerQuoteIfNeeded(text: string): string {
-  return needsQuotes(text) ? `‘${text}’` : text
+  return needsQuotes(text) ? `‘${withVisibleSpaces(text)}’` : text
+}
+
+/** A page draws several spaces as one, so two texts that differ would look the same. */
+function withVisibleSpaces(text: string): string {
+  return text.replaceAll(/ {2,}/gu, (spaces) => '␣'.repeat(spaces.length))
 }
 
 function needsQuotes(text: string): boolean {
