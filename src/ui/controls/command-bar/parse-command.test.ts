@@ -11,7 +11,7 @@ describe('a command line', () => {
     ['put "x=" 7', { type: 'put', key: 'x=', value: '7' }],
     ['put x = 7', { type: 'put', key: 'x', value: '7' }],
     ['put x="a b"', { type: 'put', key: 'x', value: 'a b' }],
-    ['put a=b =', { type: 'put', key: 'a=b', value: '=' }],
+    ['put "a=b" =', { type: 'put', key: 'a=b', value: '=' }],
     ['put “my key” ‘it’s so’', { type: 'put', key: 'my key', value: 'it’s so' }],
     ['\u200bput x\u200b "\u200b" \u200b', { type: 'put', key: 'x', value: '\u200b' }],
     ['cas x=1 2', { type: 'cas', key: 'x', expected: '1', value: '2' }],
@@ -101,6 +101,7 @@ describe('a command line', () => {
 
   it.each([
     ['put x two words', true],
+    ['put x=two words', true],
     ['put x', false],
     ['cas x 1', false],
   ])('%s is told about quotes only if it has too many words', (line, isTold) => {

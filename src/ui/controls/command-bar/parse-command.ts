@@ -112,7 +112,7 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   return { type, key: first.text, ...Object.fromEntries(named) }
 }
 
-/** Reads `x=1`, `x= 1` and `x = 1` as `x 1`. In `put a=b 1`, the key stays `a=b`. */
+/** Reads `x=1`, `x= 1` and `x = 1` as `x 1`. A key that contains `=` needs quotes. */
 function withoutEquals(words: readonly Word[], fields: number): readonly Word[] {
   const [key, second, ...rest] = words
   if (key === undefined || fields === 0) return words
@@ -120,7 +120,7 @@ function withoutEquals(words: readonly Word[], fields: number): readonly Word[] 
   if (endsInEquals(key) && words.length > fields)
     return [{ ...key, text: key.text.slice(0, -1) }, ...words.slice(1)]
   const parts = /^([^=]+)=(.+)$/s.exec(key.text)
-  if (parts === null || key.isQuoted || words.length !== fields) return words
+  if (parts === null || key.isQuoted) return words
   return [...parts.slice(1).map((text) => ({ text, isQuoted: false })), ...words.slice(1)]
 }
 
