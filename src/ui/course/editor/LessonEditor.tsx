@@ -57,6 +57,8 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
   )
   const errors = syntaxErrors.length > 0 ? syntaxErrors : (mistakes ?? syntaxErrors)
   function close(): void {
+    // The lesson would show none of the changes. The list of lessons has the draft.
+    if (original?.text !== text) return navigate(viewStore, { page: 'lessons' })
     const { learn } = viewStore.getState().lastPages
     // The lesson that was open has the teacher's answers.
     const isOpen = learn.page === 'lesson' && learn.name === name
@@ -121,7 +123,7 @@ function useOriginal(name: string | null): { readonly name: string; readonly tex
   useLayoutEffect(() => {
     if (original === null) return undefined
     resumeDraft(original)
-    // If the page went on naming the lesson, a reload or “Close the editor” would lead to it instead of the new text.
+    // If the address went on naming the lesson, a reload would put it in the place of another text.
     return scenarioStore.subscribe((now) => {
       if (!isVersionOf(original, now)) navigate(viewStore, { page: 'edit', name: null, step: null })
     })

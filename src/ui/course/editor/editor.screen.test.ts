@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { navigate } from '../../../playground/store/navigate'
 import { openScenarioFile } from '../../../playground/store/scenario-store'
 import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
@@ -57,19 +56,24 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/edit')
   })
 
-  it('leads back to the latest text, and not to the one that was played before it', async () => {
-    const app = await openSlides('#/edit')
-    await says(/^S1 has won/u)
+  it('closes to the list of drafts if the lesson was changed, because the lesson would look unchanged', async () => {
+    const app = await openSlides('#/edit/one-server')
+    await says(/./u)
     type(shortLesson)
-    await app.press('Play as a lesson')
-    await arrivesAt(scenarioLink(shortLesson))
-    navigate(app.viewStore, { page: 'edit', name: scenarioLink(shortLesson), step: null })
-    await sees('Edit a lesson')
-    await waitFor(() => type(`${shortLesson}\nsay "More."`))
+    await sees('Show the original')
     await app.press('Close the editor')
     await arrivesAt('#/learn')
     await app.press(/, \d+ lines$/u)
-    await waitFor(() => expect(editor().state.doc.toString()).toContain('say "More."'))
+    await waitFor(() => expect(editor().state.doc.toString()).toBe(shortLesson))
+  })
+
+  it('tells a draft from the open text that has its title', async () => {
+    const app = await openSlides('#/edit/one-server')
+    await says(/./u)
+    type(`${courseText('one-server')}# Mine`)
+    await app.press('Show the original')
+    await app.press('Your drafts (1)')
+    await sees(/One server, \d+ lines, with “# Mine”/u)
   })
 
   it('begins with a text that is a lesson', async () => {

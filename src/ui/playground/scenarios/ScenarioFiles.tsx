@@ -85,7 +85,7 @@ function Examples() {
   )
 }
 
-/** It stays when the last draft is opened, because its button then has the keyboard's focus. */
+/** The menu is shown even without drafts. Otherwise opening the last one would remove the button that has the focus. */
 function Drafts() {
   const drafts = useFrameStore(scenarioStore, allDrafts)
   const name = drafts.length === 0 ? 'Your drafts' : `Your drafts (${drafts.length})`
@@ -98,6 +98,7 @@ function Drafts() {
 
 /** A component of its own, so that the drafts are compared only while the menu is open. */
 function DraftItems({ drafts }: { readonly drafts: readonly Draft[] }) {
+  const open = useFrameStore(scenarioStore, (state) => state)
   if (drafts.length === 0) {
     const whyNot = 'A text that you have typed is kept here when you open another one.'
     return <MenuItem label="No other drafts" whyNot={whyNot} onChoose={() => {}} />
@@ -105,7 +106,7 @@ function DraftItems({ drafts }: { readonly drafts: readonly Draft[] }) {
   return drafts.map((draft) => (
     <MenuItem
       key={draft.text}
-      label={draftLabel(draft, drafts)}
+      label={draftLabel(draft, [open, ...drafts])}
       onChoose={() => openDraft(draft)}
     />
   ))
