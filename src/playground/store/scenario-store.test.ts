@@ -56,6 +56,31 @@ it('drafts with the same title are told apart by words that only one of them has
   ])
 })
 
+it('a played lesson opens with what was typed in it since, until another text replaces that', async () => {
+  const { editScenario, openDraft, openScenario, resumeDraft, state } = await reload()
+  const played = { name: 'lesson-1', text: 'cluster S1\nsay "One."' }
+  const later = `${played.text}\nsay "Two."`
+  const replacements = [
+    () => {
+      openScenario('cluster S2', 'other')
+      editScenario('cluster S3')
+    },
+    () => editScenario('cluster S4'),
+    () => openDraft({ name: 'other', text: 'cluster S5' }),
+  ]
+  for (const replace of replacements) {
+    openScenario('', 'mine')
+    editScenario(played.text)
+    resumeDraft(played)
+    editScenario(later)
+    resumeDraft(played)
+    expect(state().text).toBe(later)
+    replace()
+    resumeDraft(played)
+    expect(state().text).toBe(played.text)
+  }
+})
+
 describe('a scenario that was typed', () => {
   it('is there after a reload', async () => {
     const { editScenario } = await reload()

@@ -36,6 +36,12 @@ export const scenarioStore = createStore<ScenarioText>(() => ({
   otherDrafts: [],
 }))
 
+/**
+ * The text of the lesson that the user went on typing in after they had played it. The browser's Back leads to that older
+ * version, and its Edit should open the latest one. Null once another text is in the editor.
+ */
+let playedText: string | null = null
+
 /** The drafts that the user can open, each text once: those of this tab, then those of the others. */
 export function allDrafts({ text, drafts, otherDrafts }: ScenarioText): readonly Draft[] {
   const all = [...drafts, ...otherDrafts.filter((each) => each.text !== text)]
@@ -93,6 +99,7 @@ function commonPrefixLength(a: string, b: string): number {
  * Puts a scenario into the editor: a file that was opened or dropped, or one written from a run.
  */
 export function openScenario(text: string, name: string): void {
+  playedText = null
   scenarioStore.setState({ text, name: nameOf(name), isTyped: false, drafts: draftsNow() })
 }
 
@@ -131,6 +138,7 @@ export async function openScenarioFile(
 export function editScenario(text: string, isPastedOver = false, newName?: string): void {
   const before = scenarioStore.getState()
   const isNew = replacesMost(before.text, text)
+  if (isNew) playedText = null
   const drafts = isNew || isPastedOver ? draftsNow() : before.drafts
   const name = isNew ? (newName ?? before.name) : before.name
   const draft = drafts.find((each) => each.text === text)
@@ -155,6 +163,7 @@ function replacesMost(before: string, after: string): boolean {
 
 /** Puts a draft back into the editor. If the user typed the current text, that becomes a draft. */
 export function openDraft(draft: Draft): void {
+  playedText = null
   const drafts = draftsNow().filter((each) => each !== draft)
   scenarioStore.setState({ ...draft, isTyped: true, drafts })
 }
@@ -167,7 +176,8 @@ export function isVersionOf(original: Draft, { name, text, isTyped }: ScenarioTe
 /** Opens a lesson for editing: the user's draft of it if there is one, else the original. */
 export function resumeDraft(original: Draft): void {
   const now = scenarioStore.getState()
-  if (now.isTyped && isVersionOf(original, now)) return
+  if (now.isTyped && now.text === original.text) playedText = now.text
+  if (now.isTyped && (isVersionOf(original, now) || original.text === playedText)) return
   const found = [...now.drafts, ...now.otherDrafts].find((each) => each.name === original.name)
   if (found === undefined) openScenario(original.text, original.name)
   else openDraft(found)
