@@ -1,6 +1,7 @@
-import { innerQuoteIfNeeded, quoteIfNeeded } from '../core/explain/words'
+import { inQuotes } from '../core/explain/operation-words'
+import { quoteIfNeeded } from '../core/explain/words'
 import { definitionOf, withTexts, type Operation } from '../core/kv/operation'
-import { describeOperation, spellingOf } from '../core/kv/spelling'
+import { describeOperation } from '../core/kv/spelling'
 import { printable } from '../core/lib/printable'
 import type { Violation } from '../core/invariants/checker'
 import { valueAfter } from './contradiction'
@@ -83,8 +84,7 @@ function senderOf({ client }: HistoryOperation): string {
 
 function operationName({ operation }: HistoryOperation): string {
   if (operation.type === 'put') return describeOperation(withTexts(operation, showText))
-  const inner = (text: string) => innerQuoteIfNeeded(shorten(text))
-  return `“${spellingOf(operation).describe(withTexts(operation, inner))}”`
+  return inQuotes(operation, shorten)
 }
 
 /** How many undecided keys the sentence lists. */

@@ -34,8 +34,8 @@ export function commandName(operation: Operation): string {
 }
 
 /** `“append ‘a b’ to log”` */
-export function inQuotes(operation: Operation): string {
-  const inner = (text: string) => innerQuoteIfNeeded(shortened(text))
+export function inQuotes(operation: Operation, shorten = shortened): string {
+  const inner = (text: string) => innerQuoteIfNeeded(shorten(text))
   return `“${spellingOf(operation).describe(withTexts(operation, inner))}”`
 }
 

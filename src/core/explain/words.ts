@@ -9,7 +9,7 @@ export function shortOperation(operation: Operation): string {
   return definitionOf(operation).abbreviate(withQuotedTexts(operation, shortened))
 }
 
-/** An operation for a formula, with its texts shortened and quoted. */
+/** An operation for a formula such as `x=“a b”`. Its texts are shortened, and quoted where they need that. */
 export function withQuotedTexts(
   operation: Operation,
   shorten: (text: string) => string,
