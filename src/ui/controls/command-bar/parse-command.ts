@@ -104,7 +104,10 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
     // `put x 7 S1`, `put x 7 to S1`, `put x 7 @ S1`.
     const isAddressed = /^(@.*|S\d+)$/i.test(words.at(-1)?.text ?? '')
     if (isAddressed) return `${usage}. End it with @S1 to ask only S1.`
-    return least > 0 ? `${usage}. Put quotes around spaces.` : usage
+    if (least > 0) return `${usage}. Put quotes around spaces, as in "two words".`
+    return given[0]?.text.includes('=') === true
+      ? `${usage}. Put quotes around a key that contains =.`
+      : usage
   }
   const values = fields.map(([, kind], i) => valueOf(words[i], kind))
   if (values.includes(undefined)) return `${verb} needs a whole number, not “${words[0]?.text}”.`
@@ -115,10 +118,12 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
 /** Reads `x=1`, `x= 1` and `x = 1` as `x 1`. A key that contains `=` needs quotes. */
 function withoutEquals(words: readonly Word[], fields: number): readonly Word[] {
   const [key, second, ...rest] = words
-  if (key === undefined || fields === 0) return words
-  if (second?.text === '=' && !second.isQuoted && rest.length === fields) return [key, ...rest]
-  if (endsInEquals(key) && words.length > fields)
-    return [{ ...key, text: key.text.slice(0, -1) }, ...words.slice(1)]
+  if (key === undefined) return words
+  if (fields > 0) {
+    if (second?.text === '=' && !second.isQuoted && rest.length === fields) return [key, ...rest]
+    if (endsInEquals(key) && words.length > fields)
+      return [{ ...key, text: key.text.slice(0, -1) }, ...words.slice(1)]
+  }
   const parts = /^([^=]+)=(.+)$/s.exec(key.text)
   if (parts === null || key.isQuoted) return words
   return [...parts.slice(1).map((text) => ({ text, isQuoted: false })), ...words.slice(1)]
@@ -144,7 +149,7 @@ function isPin(word: Word): boolean {
 function splitWords(line: string): readonly Word[] | null {
   const words: Word[] = []
   const pattern =
-    /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|[“„]([^”“]*)[”“]|‘(.*?)’(?!\S)|([^\s"'=][^\s=]*)=(?=["“])|([^\s"'“„‘]\S*))/gy
+    /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|[“„]([^”“]*)[”“]|‘(.*?)’(?!\S)|([^\s"'=][^\s=]*)=(?=["'“‘])|([^\s"'“„‘]\S*))/gy
   let end = 0
   for (const match of line.matchAll(pattern)) {
     const [all, double, single, curly, curlySingle, key, plain] = match
