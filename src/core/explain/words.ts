@@ -61,12 +61,10 @@ export function capital(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1)
 }
 
-const longest = 24
-
 /** A user's text for a sentence. Control characters are spelled out, because some would reverse the words after them. */
-export function shortened(text: string): string {
-  const start = escapeControls(text.slice(0, longest + 1), '\t\n\r')
-  return ellipsize(start, longest, longest - 1)
+export function shortened(text: string, maxLength = 24): string {
+  const start = escapeControls(text.slice(0, maxLength + 1), '\t\n\r')
+  return ellipsize(start, maxLength, maxLength - 1)
 }
 
 /** Shortens a text, and quotes it if what is left needs that. */

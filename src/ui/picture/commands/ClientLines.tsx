@@ -68,7 +68,7 @@ function Line({ view }: { readonly view: CommandView }) {
         {name}
       </b>
       <code>{request}</code>
-      <span>{outcome}</span>
+      <span title={outcome}>{outcome}</span>
     </button>
   )
 }

@@ -32,6 +32,7 @@ it.each<[string, Operation | null, ClientResult]>([
   ['done', remove, ok('7')],
   ['done', null, ok('7')],
   ['x=7', get, ok('7')],
+  ['x=“Good morning, dear class!”', get, ok('Good morning, dear class!')],
   ['no x', get, ok(null)],
   ['yes', exists, ok('true')],
   ['no', exists, ok('false')],

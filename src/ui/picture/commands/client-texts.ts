@@ -1,5 +1,5 @@
 import type { ClientResult } from '../../../core/client/client'
-import { quoted, shortOperation } from '../../../core/explain/words'
+import { quoteIfNeeded, shortened, quoted, shortOperation } from '../../../core/explain/words'
 import type { Operation } from '../../../core/kv/operation'
 
 /** A command as its client's line says it. A lesson about sessions gives the serial number. */
@@ -24,6 +24,9 @@ export const failures = {
   forgotten: 'forgotten',
 }
 
+/** The user has asked for the value, so an answer shows more of it than a sentence does. */
+const maxAnswerLength = 200
+
 /** A server's answer in a word or two. */
 export function answerText(operation: Operation | null, result: ClientResult): string {
   if (result.type === 'redirected')
@@ -34,5 +37,6 @@ export function answerText(operation: Operation | null, result: ClientResult): s
   if (operation === null || operation.type === 'put' || operation.type === 'delete') return 'done'
   if (operation.type === 'exists') return reply.value === 'true' ? 'yes' : 'no'
   const key = quoted(operation.key)
-  return reply.value === null ? `no ${key}` : `${key}=${quoted(reply.value)}`
+  if (reply.value === null) return `no ${key}`
+  return `${key}=${quoteIfNeeded(shortened(reply.value, maxAnswerLength))}`
 }
