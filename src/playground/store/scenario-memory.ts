@@ -60,8 +60,8 @@ function openSaver(stored: StoredScenarios, site: string, cluster: string): () =
   let unsavedDrafts: readonly Draft[] = []
 
   function write(): void {
-    const { otherDrafts: _, ...own } = scenarioStore.getState()
-    const fitting = { ...own, drafts: newestThatFit(own.drafts) }
+    const { name, text, isTyped, drafts } = scenarioStore.getState()
+    const fitting = { name, text, isTyped, drafts: newestThatFit(drafts) }
     const isSaved = stored.write(cluster, { ...fitting, savedAt: Date.now() })
     if (isSaved) savedTexts = textsIn(fitting)
     else if (!stored.names().includes(cluster)) savedTexts = new Set()
@@ -104,7 +104,7 @@ function newestThatFit(drafts: readonly Draft[]): readonly Draft[] {
   return drafts.filter(({ text }, i) => (characters += text.length) <= maxCharacters || i === 0)
 }
 
-type OwnScenario = Omit<ScenarioText, 'otherDrafts'>
+type OwnScenario = Omit<ScenarioText, 'otherDrafts' | 'playedTexts'>
 
 /** All that the user has typed, newest first. */
 function typedIn({ name, text, isTyped, drafts }: OwnScenario): readonly Draft[] {

@@ -57,7 +57,7 @@ it('drafts with the same title are told apart by words that only one of them has
 })
 
 it('a played lesson opens with what was typed in it since, until another text replaces that', async () => {
-  const { editScenario, openDraft, openScenario, resumeDraft, state } = await reload()
+  const { editScenario, markPlayed, openDraft, openScenario, resumeDraft, state } = await reload()
   const played = { name: 'lesson-1', text: 'cluster S1\nsay "One."' }
   const later = `${played.text}\nsay "Two."`
   const replacements = [
@@ -71,8 +71,9 @@ it('a played lesson opens with what was typed in it since, until another text re
   for (const replace of replacements) {
     openScenario('', 'mine')
     editScenario(played.text)
-    resumeDraft(played)
+    markPlayed()
     editScenario(later)
+    markPlayed()
     resumeDraft(played)
     expect(state().text).toBe(later)
     replace()

@@ -18,6 +18,11 @@ export interface ScenarioText extends Draft {
   readonly drafts: readonly Draft[]
   /** What was typed in the tabs of other clusters, newest first. Only those tabs write it. */
   readonly otherDrafts: readonly Draft[]
+  /**
+   * The versions of this text that were played as a lesson. The browser's Back leads to them, and their Edit should open
+   * the latest version. They are not stored.
+   */
+  readonly playedTexts: readonly string[]
 }
 
 /** It has a `say` line, so that it is also a lesson for the lesson editor. */
@@ -34,13 +39,8 @@ export const scenarioStore = createStore<ScenarioText>(() => ({
   ...blank,
   drafts: [],
   otherDrafts: [],
+  playedTexts: [],
 }))
-
-/**
- * The text of the lesson that the user went on typing in after they had played it. The browser's Back leads to that older
- * version, and its Edit should open the latest one. Null once another text is in the editor.
- */
-let playedText: string | null = null
 
 /** The drafts that the user can open, each text once: those of this tab, then those of the others. */
 export function allDrafts({ text, drafts, otherDrafts }: ScenarioText): readonly Draft[] {
@@ -99,8 +99,8 @@ function commonPrefixLength(a: string, b: string): number {
  * Puts a scenario into the editor: a file that was opened or dropped, or one written from a run.
  */
 export function openScenario(text: string, name: string): void {
-  playedText = null
-  scenarioStore.setState({ text, name: nameOf(name), isTyped: false, drafts: draftsNow() })
+  const drafts = draftsNow()
+  scenarioStore.setState({ text, name: nameOf(name), isTyped: false, drafts, playedTexts: [] })
 }
 
 /** The name of a text that a link has put into the editor. */
@@ -138,7 +138,6 @@ export async function openScenarioFile(
 export function editScenario(text: string, isPastedOver = false, newName?: string): void {
   const before = scenarioStore.getState()
   const isNew = replacesMost(before.text, text)
-  if (isNew) playedText = null
   const drafts = isNew || isPastedOver ? draftsNow() : before.drafts
   const name = isNew ? (newName ?? before.name) : before.name
   const draft = drafts.find((each) => each.text === text)
@@ -147,6 +146,7 @@ export function editScenario(text: string, isPastedOver = false, newName?: strin
     isTyped: true,
     name: draft?.name ?? name,
     drafts: draft === undefined ? drafts : drafts.filter((each) => each !== draft),
+    playedTexts: isNew ? [] : before.playedTexts,
   })
 }
 
@@ -163,21 +163,25 @@ function replacesMost(before: string, after: string): boolean {
 
 /** Puts a draft back into the editor. If the user typed the current text, that becomes a draft. */
 export function openDraft(draft: Draft): void {
-  playedText = null
   const drafts = draftsNow().filter((each) => each !== draft)
-  scenarioStore.setState({ ...draft, isTyped: true, drafts })
+  scenarioStore.setState({ ...draft, isTyped: true, drafts, playedTexts: [] })
 }
 
-/** Whether the editor has a lesson's own text, or what the user has typed under its name. */
-export function isVersionOf(original: Draft, { name, text, isTyped }: ScenarioText): boolean {
-  return text === original.text || (isTyped && name === original.name)
+/** Notes that the editor's text is played as a lesson. */
+export function markPlayed(): void {
+  scenarioStore.setState(({ text, playedTexts }) => ({ playedTexts: [...playedTexts, text] }))
+}
+
+/** Whether the editor has a lesson's own text, or what the user has made of it by typing. */
+export function isVersionOf(original: Draft, now: ScenarioText): boolean {
+  if (now.text === original.text) return true
+  return now.isTyped && (now.name === original.name || now.playedTexts.includes(original.text))
 }
 
 /** Opens a lesson for editing: the user's draft of it if there is one, else the original. */
 export function resumeDraft(original: Draft): void {
   const now = scenarioStore.getState()
-  if (now.isTyped && now.text === original.text) playedText = now.text
-  if (now.isTyped && (isVersionOf(original, now) || original.text === playedText)) return
+  if (now.isTyped && isVersionOf(original, now)) return
   const found = [...now.drafts, ...now.otherDrafts].find((each) => each.name === original.name)
   if (found === undefined) openScenario(original.text, original.name)
   else openDraft(found)

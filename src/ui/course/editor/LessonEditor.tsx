@@ -16,6 +16,7 @@ import { firstPosition, isLinked, lessonPage, type StepLabel } from '../../../ro
 import {
   editScenario,
   isVersionOf,
+  markPlayed,
   openScenario,
   resumeDraft,
   scenarioStore,
@@ -56,8 +57,12 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
     valid === null ? [] : mistakesInLesson(valid.lesson.scenario, signal),
   )
   const errors = syntaxErrors.length > 0 ? syntaxErrors : (mistakes ?? syntaxErrors)
+  function play(): void {
+    markPlayed()
+    navigate(viewStore, lessonPage(scenarioLink(text)))
+  }
   function close(): void {
-    // The lesson would show none of the changes. The list of lessons has the draft.
+    // The lesson would show none of the changes, so go to the page that lists the user's own lessons.
     if (original?.text !== text) return navigate(viewStore, { page: 'lessons' })
     const { learn } = viewStore.getState().lastPages
     // The lesson that was open has the teacher's answers.
@@ -79,7 +84,7 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
           type="button"
           className="btn ink"
           disabled={valid?.text !== text || errors.length > 0}
-          onClick={() => navigate(viewStore, lessonPage(scenarioLink(text)))}
+          onClick={play}
         >
           Play as a lesson
         </button>

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { courseText } from '../../../course/lesson/course-text'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
-import { openScenarioFile } from '../../../playground/store/scenario-store'
+import { editScenario, openScenarioFile } from '../../../playground/store/scenario-store'
 import joined from '../../../runtime/scenario/testing/pasted/two-lessons-joined.raft?raw'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
 import { all, arrivesAt, find } from '../../app/testing/read-page'
@@ -65,6 +65,19 @@ describe('the editor of lessons', () => {
     await arrivesAt('#/learn')
     await app.press(/, \d+ lines$/u)
     await waitFor(() => expect(editor().state.doc.toString()).toBe(shortLesson))
+  })
+
+  it('opens the latest text when an older version that was played is edited', async () => {
+    const app = await openSlides('#/edit')
+    await says(/^S1 has won/u)
+    type(shortLesson)
+    await app.press('Play as a lesson')
+    await arrivesAt(scenarioLink(shortLesson))
+    editScenario(`${shortLesson}\nsay "More."`)
+    await app.press('Tools')
+    await app.press('Edit')
+    await sees('Show the original')
+    expect(editor().state.doc.toString()).toContain('say "More."')
   })
 
   it('tells a draft from the open text that has its title', async () => {

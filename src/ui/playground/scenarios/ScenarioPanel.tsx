@@ -11,7 +11,12 @@ import type { SteppedState } from '../../../runtime/scenario/run/stepped-scenari
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { scenarioRunStore, stopScenario } from '../../../playground/store/scenario-run-store'
-import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
+import {
+  editScenario,
+  markPlayed,
+  openScenario,
+  scenarioStore,
+} from '../../../playground/store/scenario-store'
 import controls from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Problem'
 import { useStores } from '../../parts/stores'
@@ -137,6 +142,7 @@ function LessonButton({ scenario, text, name }: LessonButtonProps) {
     openScenario(`${lines.join('\n')}\n`, name)
   }
   function preview(): void {
+    markPlayed()
     navigate(viewStore, lessonPage(scenarioLink(text)))
   }
   return (
