@@ -27,7 +27,7 @@ export const failures = {
 /** The user has asked for the value, so an answer shows more of it than a sentence does. */
 const maxAnswerLength = 200
 
-/** A server's answer in a word or two. */
+/** A server's answer: the value that was asked for, or else a word or two. */
 export function answerText(operation: Operation | null, result: ClientResult): string {
   if (result.type === 'redirected')
     return result.leaderId === null ? 'knew no leader' : `ask ${result.leaderId}`
