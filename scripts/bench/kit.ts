@@ -7,8 +7,8 @@ import { ensureChromium } from '../chromium.mjs'
 import { root } from '../install.mjs'
 import { atMost, runParts, type Result } from './runner'
 
-/* `npm run bench:kit` times the tests in `kit/` with both kinds of cluster, as Playwright reports them. */
-const rounds = 5
+/* `npm run bench:kit` times the tests in `kit/` with both kinds of cluster. Each test notes its time in an annotation. */
+const rounds = 3
 
 ensureChromium()
 await runParts({ 'fault tests': measure })
@@ -21,7 +21,8 @@ function measure(): readonly Result[] {
     median(
       tests
         .filter(({ title, projectName }) => title === name && projectName === project)
-        .flatMap(({ results }) => results.map(({ duration }) => duration)),
+        .flatMap(({ annotations }) => annotations.filter(({ type }) => type === 'ms'))
+        .map(({ description }) => Number(description)),
     )
   const emptyMs = medianMs('empty', 'simulated')
   const names = new Set(tests.map(({ title }) => title).filter((title) => title !== 'empty'))

@@ -1,5 +1,18 @@
 // What `npm run bench:kit` times: a test that only gets a page, and five fault tests with the kit's defaults.
-import { expect, test } from 'raft-playground/playwright'
+import { expect, test as base } from 'raft-playground/playwright'
+
+// Playwright's own duration of a test leaves out the start of the cluster and its final check.
+const test = base.extend({
+  wholeTime: [
+    // oxlint-disable-next-line no-unused-vars -- Naming the fixture makes Playwright start the browser before the clock.
+    async ({ browser: _ }, provide, { annotations }) => {
+      const start = performance.now()
+      await provide()
+      annotations.push({ type: 'ms', description: String(Math.round(performance.now() - start)) })
+    },
+    { auto: true },
+  ],
+})
 
 // oxlint-disable-next-line no-unused-vars -- Naming the fixture makes Playwright open the page.
 test('empty', async ({ page: _ }) => {})
