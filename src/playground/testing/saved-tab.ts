@@ -16,12 +16,14 @@ export type SavedTab = Awaited<ReturnType<typeof openSavedTab>>
 export async function openSavedTab(cluster: Debugger, name: string, isReopened = true) {
   const controller = new AbortController()
   onTestFinished(() => controller.abort())
+  await cluster.suspend()
   const clusterStore = createClusterStore(cluster)
   const store = await openIndexedDbBranches(name)
   const { followUser } = await openSavedSandbox(
     { cluster, clusterStore, viewStore: createViewStore({}) },
     { name, isReopened, signal: controller.signal },
   )
+  await cluster.unsuspend()
   const session = openStored(storageKeys.runsBeforeReload)
 
   return {

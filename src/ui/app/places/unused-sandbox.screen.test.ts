@@ -2,11 +2,13 @@ import { fireEvent } from '@testing-library/dom'
 import { expect, it, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
+import { plainHeader } from '../../../core/world/testing/header'
+import { newWorld } from '../../../core/world/new-world'
 import { followShownRun } from '../../../playground/api/shown-run'
 import * as savedSandbox from '../../../playground/store/saved/saved-sandbox'
-import { screen, sees, type OpenedApp } from '../testing/open-app'
+import { openApp, screen, sees, type OpenedApp } from '../testing/open-app'
 import { becomes, one } from '../testing/read-page'
-import { allWritten, follow, leave, visit } from '../testing/visits'
+import { allWritten, follow, leave, savedName, visit } from '../testing/visits'
 
 const downIn = ({ places }: OpenedApp) =>
   Object.values(places.sandbox.clusterStore.getState().world?.servers ?? {})
@@ -92,5 +94,20 @@ it.each([
     read()
     await one('dialog[open]')
     expect(downIn(app)).toEqual(['S1'])
+  },
+)
+
+it.each(['#/sandbox', '#/demo/write'])(
+  'lets no time pass in the sandbox until it is reopened, in a tab that began at %s',
+  async (address) => {
+    const read = holdReopening()
+    const world = { ...newWorld(plainHeader), perMille: 1000 }
+    const app = await openApp(address, { world, savedAs: savedName })
+    const speed = () => app.places.sandbox.clusterStore.getState().world?.perMille
+    await follow(app, '#/sandbox')
+    await allWritten()
+    expect(speed()).toBe(0)
+    read()
+    await becomes(speed, 1000)
   },
 )
