@@ -12,7 +12,10 @@ describe('a command line', () => {
     ['put x = 7', { type: 'put', key: 'x', value: '7' }],
     ['put x="a b"', { type: 'put', key: 'x', value: 'a b' }],
     ["put x='a b'", { type: 'put', key: 'x', value: 'a b' }],
-    ['put "a=b" =', { type: 'put', key: 'a=b', value: '=' }],
+    ['put x =7', { type: 'put', key: 'x', value: '7' }],
+    ['put "my key"=7', { type: 'put', key: 'my key', value: '7' }],
+    ["put q name='bob'", { type: 'put', key: 'q', value: "name='bob'" }],
+    ['put "a=b" "="', { type: 'put', key: 'a=b', value: '=' }],
     ['put “my key” ‘it’s so’', { type: 'put', key: 'my key', value: 'it’s so' }],
     ['\u200bput x\u200b "\u200b" \u200b', { type: 'put', key: 'x', value: '\u200b' }],
     ['cas x=1 2', { type: 'cas', key: 'x', expected: '1', value: '2' }],
@@ -58,6 +61,10 @@ describe('a command line', () => {
     expect(parseCommand(line)).toMatchObject({ operation: { type: 'get', key: 'x' }, mode })
   })
 
+  it('finds the key after a server', () => {
+    expect(parseCommand('put @S2 x=1')).toEqual(parseCommand('put x 1 @S2'))
+  })
+
   it('reads a server after a full-width equals sign as a server', () => {
     expect(parseCommand('put x＝1 ＠S2')).toEqual(parseCommand('put x=1 @S2'))
   })
@@ -81,6 +88,8 @@ describe('a command line', () => {
       'put takes a key and a value: put x 7. Put quotes around spaces, as in "two words".',
     ],
     ['del x=1', 'del takes one key: del x. Put quotes around a key that contains =.'],
+    ['del x=', 'del takes one key: del x. Put quotes around a key that contains =.'],
+    ['get leader=S1', 'get takes one key: .* Put quotes around a key that contains =.'],
     ['get', 'get takes one key'],
     ['get x y', 'The read mode is'],
     ['get x constructor', 'The read mode is'],
@@ -96,7 +105,7 @@ describe('a command line', () => {
     expect(parsed.type === 'problem' && parsed.text).toMatch(new RegExp(`^${start}`))
   })
 
-  it.each(['put e=', 'append e= @S2', 'put e＝'])(
+  it.each(['put e=', 'append e= @S2', 'put e＝', 'put e =', 'incr e='])(
     '%s is told that its value is missing',
     (line) => {
       const parsed = parseCommand(line)

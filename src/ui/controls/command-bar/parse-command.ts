@@ -33,10 +33,11 @@ const forms = `${commandForms.join(', ')}. End it with @S1 to ask only S1.`
 export const commandWords = Object.values(spellings).map(({ word }) => word)
 
 /**
- * Parses a line such as `put x 7`. Words are separated by spaces, or quoted. `@S2` sends the command to that
- * server only. A `get` may end with a read mode. In `cas`, an unquoted `-` means “absent”. The cluster checks
- * the limits of keys and values. Keys and values may be any text, so full-width signs and the quotation marks of
- * other languages count as signs only if the line is no command as it stands.
+ * Parses a line such as `put x 7`. Words are separated by spaces, or quoted. An `=` after the key separates it from
+ * the value, so a key that contains `=` needs quotes. `@S2` sends the command to that server only. A `get` may end
+ * with a read mode. In `cas`, an unquoted `-` means “absent”. The cluster checks the limits of keys and values.
+ * Keys and values may be any text, so full-width signs and the quotation marks of other languages count as signs
+ * only if the line is no command as it stands.
  */
 export function parseCommand(line: string): ParsedCommand {
   const typed = parseLine(line)
@@ -69,13 +70,16 @@ const modes: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local']
 const unknownMode = 'The read mode is log, readindex, lease or local, as in: get x local @S1'
 
 /** The read mode after a `get`'s key, or undefined if that word is not one. */
-function modeOf([, second]: readonly Word[]): ReadMode | null | undefined {
-  return second === undefined ? null : findName(second.text.replace(/^mode=/i, ''), modes)
+function modeOf([key, second]: readonly Word[]): ReadMode | null | undefined {
+  if (second === undefined || key?.isBeforeEquals === true) return null
+  return findName(second.text.replace(/^mode=/i, ''), modes)
 }
 
 interface Word {
   readonly text: string
   readonly isQuoted: boolean
+  /** Whether it is the key, and an `=` follows it. */
+  readonly isBeforeEquals: boolean
 }
 
 /** Other words for the same, beside an operation's full name. */
@@ -93,44 +97,25 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
     return `Unknown command “${verb}”. ${advice}`
   }
   const fields = fieldsOf(type)
-  const [first, ...words] = withoutEquals(given, fields.length)
+  const [first, ...words] = given
   const least = fields.filter(([, kind]) => kind !== 'amount').length
-  if (least === 1 && words.length === 0 && first !== undefined && endsInEquals(first))
-    return `A value is missing after “${first.text}”.`
   const { takes, example } = spellings[type]
   const usage = `${verb} takes ${takes}: ${verb} ${example}`
+  if (first?.isBeforeEquals === true) {
+    if (fields.length === 0) return `${usage}. Put quotes around a key that contains =.`
+    if (words.length === 0) return `A value is missing after “${first.text}=”.`
+  }
   if (first === undefined || words.length < least) return usage
   if (words.length > fields.length) {
     // `put x 7 S1`, `put x 7 to S1`, `put x 7 @ S1`.
     const isAddressed = /^(@.*|S\d+)$/i.test(words.at(-1)?.text ?? '')
     if (isAddressed) return `${usage}. End it with @S1 to ask only S1.`
-    if (least > 0) return `${usage}. Put quotes around spaces, as in "two words".`
-    return given[0]?.text.includes('=') === true
-      ? `${usage}. Put quotes around a key that contains =.`
-      : usage
+    return least > 0 ? `${usage}. Put quotes around spaces, as in "two words".` : usage
   }
   const values = fields.map(([, kind], i) => valueOf(words[i], kind))
   if (values.includes(undefined)) return `${verb} needs a whole number, not “${words[0]?.text}”.`
   const named = fields.map(([name], i) => [name, values[i]])
   return { type, key: first.text, ...Object.fromEntries(named) }
-}
-
-/** Reads `x=1`, `x= 1` and `x = 1` as `x 1`. A key that contains `=` needs quotes. */
-function withoutEquals(words: readonly Word[], fields: number): readonly Word[] {
-  const [key, second, ...rest] = words
-  if (key === undefined) return words
-  if (fields > 0) {
-    if (second?.text === '=' && !second.isQuoted && rest.length === fields) return [key, ...rest]
-    if (endsInEquals(key) && words.length > fields)
-      return [{ ...key, text: key.text.slice(0, -1) }, ...words.slice(1)]
-  }
-  const parts = /^([^=]+)=(.+)$/s.exec(key.text)
-  if (parts === null || key.isQuoted) return words
-  return [...parts.slice(1).map((text) => ({ text, isQuoted: false })), ...words.slice(1)]
-}
-
-function endsInEquals({ text, isQuoted }: Word): boolean {
-  return !isQuoted && /^[^=]+=$/.test(text)
 }
 
 /** Undefined where an amount is no whole number. */
@@ -145,20 +130,29 @@ function isPin(word: Word): boolean {
   return !word.isQuoted && /^@S\d+$/i.test(word.text)
 }
 
-/** Null if a quote is not closed. Inside quotes, a backslash escapes the next character. */
+/** Inside straight quotes, a backslash escapes the next character. */
+const inQuotes = String.raw`"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|[“„]([^”“]*)[”“]|‘(.*?)’(?!\S)`
+const nextWord = new RegExp(String.raw`^(?:${inQuotes}|([^"'“„‘]\S*))`)
+const nextKey = new RegExp(String.raw`^(?:${inQuotes}|([^"'“„‘][^\s=]*))(\s*=)?`)
+
+/** Null if a quote is not closed. */
 function splitWords(line: string): readonly Word[] | null {
   const words: Word[] = []
-  const pattern =
-    /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|[“„]([^”“]*)[”“]|‘(.*?)’(?!\S)|([^\s"'=][^\s=]*)=(?=["'“‘])|([^\s"'“„‘]\S*))/gy
-  let end = 0
-  for (const match of line.matchAll(pattern)) {
-    const [all, double, single, curly, curlySingle, key, plain] = match
+  let wordsWithoutPins = 0
+  let rest = line.trim()
+  while (rest !== '') {
+    const match = (wordsWithoutPins === 1 ? nextKey : nextWord).exec(rest)
+    if (match === null) return null
+    const [all, double, single, curly, curlySingle, plain = '', equals] = match
+    rest = rest.slice(all.length).trimStart()
     const quoted = (double ?? single)?.replace(/\\(.)/g, '$1') ?? curly ?? curlySingle
-    const text = quoted ?? (key ?? plain ?? '').replaceAll(invisible, '')
-    if (quoted !== undefined || text !== '') words.push({ text, isQuoted: quoted !== undefined })
-    end = match.index + all.length
+    const text = quoted ?? plain.replaceAll(invisible, '')
+    const word = { text, isQuoted: quoted !== undefined, isBeforeEquals: equals !== undefined }
+    if (text === '' && !word.isQuoted) continue
+    words.push(word)
+    if (!isPin(word)) wordsWithoutPins++
   }
-  return line.slice(end).trim() === '' ? words : null
+  return words
 }
 
 function problem(text: string): ParsedCommand {
