@@ -2,7 +2,7 @@ import { memo, type ReactNode } from 'react'
 
 import { count, grouped, quoteIfNeeded } from '../../../core/explain/words'
 import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
-import { ellipsize, escapeControls } from '../../../core/lib/printable'
+import { printable } from '../../../core/lib/printable'
 import { lastPosition, micros, type Leader, type ServerId } from '../../../core/raft/index'
 import type { Disk } from '../../../core/server/disk'
 import { ownTime } from '../../../core/server/own-clock'
@@ -160,8 +160,7 @@ const Values = memo(function Values({ values }: { readonly values: PersistentMap
 
 /** Like `quoted`, but with room for more of the text than a sentence has. */
 function storedText(text: string): string {
-  const start = escapeControls(text.slice(0, maxTextLength + 1), '')
-  return quoteIfNeeded(ellipsize(start, maxTextLength))
+  return quoteIfNeeded(printable(text, maxTextLength))
 }
 
 /** Figure 2's volatile state on leaders, with a column for each other server. */
