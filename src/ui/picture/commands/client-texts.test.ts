@@ -43,3 +43,8 @@ it.each<[string, Operation | null, ClientResult]>([
 ])('a client’s line says "%s"', (answer, operation, result) => {
   expect(answerText(operation, result)).toBe(answer)
 })
+
+it('an answer shows at most 200 characters of a value', () => {
+  expect(answerText(get, ok('v'.repeat(200)))).toBe(`x=${'v'.repeat(200)}`)
+  expect(answerText(get, ok('v'.repeat(201)))).toBe(`x=${'v'.repeat(199)}…`)
+})

@@ -13,7 +13,12 @@ import { openWhole, storedLink } from '../../../playground/testing/stored-runs'
 import { scenarioLink } from '../../../playground/sharing/scenario-link'
 import { language } from '../../../runtime/scenario/language/language'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
-import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
+import {
+  editScenario,
+  openScenario,
+  resumeDraft,
+  scenarioStore,
+} from '../../../playground/store/scenario-store'
 import { plainHeader } from '../../../core/world/testing/header'
 import { MoveButton } from '../../controls/time/TimeBar'
 import { useMoves } from '../../controls/time/TimeButtons'
@@ -299,7 +304,7 @@ describe('the scenario in the page', () => {
     await seesTexts('[role=menuitem]', ['Open, 1 line', 'New, 1 line'])
   })
 
-  it('becomes a lesson, and is played as one', async () => {
+  it('becomes a lesson, is played as one, and is edited from there in its latest version', async () => {
     press('Make it a lesson')
     await waitFor(() =>
       expect(written()).toMatch(/say "The run begins with 3 servers."[^]*say "S1 /),
@@ -309,6 +314,11 @@ describe('the scenario in the page', () => {
       page: 'lesson',
       name: scenarioLink(written()),
     })
+    const played = { name: 'lesson-1', text: written() }
+    const later = `${played.text}say "More."\n`
+    editScenario(later)
+    resumeDraft(played)
+    expect(scenarioStore.getState().text).toBe(later)
   })
 
   it('tells the language, once that is asked for', async () => {

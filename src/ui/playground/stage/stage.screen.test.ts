@@ -222,6 +222,8 @@ describe('the stage', () => {
         "Client D, put x=4 at S2, ask S1 | failed",
       ]
     `)
+    // A long answer may not fit its line.
+    expect(attributesOf('[data-client=B] span', 'title')).toEqual(['x=1, stale'])
     expect(all('[data-divide]')).toHaveLength(1)
     expect(attributesOf('[data-link]', 'data-link')).toEqual(['S1-S2'])
     expect(attributesOf('button[data-fault]', 'aria-label')).toEqual(['partition S1 S2 | S3: heal'])

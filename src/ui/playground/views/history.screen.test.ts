@@ -1,6 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
+import { s1 } from '../../../core/server/testing/servers'
 import { all, attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { openPicture, staleRead, threeInStep } from '../../picture/testing/pictures'
 import { HistoryView } from './HistoryView'
@@ -50,6 +51,13 @@ describe('the history of a run', () => {
       }
     `)
     expect(all('[data-contradicting=true]')).toHaveLength(2)
+  })
+
+  it('quotes a key with spaces in its filter', async () => {
+    const { cluster } = await openHistory('cluster S1\ntimeout S1\nput A x=1 @S1')
+    const put = { type: 'put', key: 'my x', value: '2', mode: null } as const
+    await cluster.request({ ...put, server: s1, as: { client: 'A', serial: 2 } })
+    await seesTexts('option', ['All keys', 'Key “my x”', 'Key x'])
   })
 
   it('shows the newest of many operations, and can be zoomed', async () => {
