@@ -13,6 +13,7 @@ import type { RecordedStep } from '../../core/world/recorded-step'
 import { replayFrom, type Recorded } from '../../core/world/replay'
 import { recordedFrom } from '../../runtime/recording/cut-run'
 import type { Debugger } from '../debug/debugger'
+import { isPlayingInPresent } from '../debug/play-in-present'
 import { inSlices } from '../../runtime/recording/in-slices'
 import { encodeRunFile } from '../../runtime/recording/run-file'
 import {
@@ -42,7 +43,7 @@ export interface LeftRun extends BranchRecord {
   readonly isOwn?: boolean | undefined
   /** Whether the user has acted in it, so that it was about to become the own one. */
   readonly isActedIn?: boolean | undefined
-  /** Whether its time ran, and at what speed it would. */
+  /** Whether its time ran or waited only for the user to return from the past, and at what speed it would run. */
   readonly isPlaying?: boolean | undefined
   readonly speed?: number | undefined
   /** Releases up to 0.4.0 also saved a demo or a lesson, and marked it so. */
@@ -282,7 +283,7 @@ function leftRuns(
       id,
       summary: summaryOf(branch, branches),
       isOwn: id === own,
-      isPlaying: cluster.isPlaying(id),
+      isPlaying: id === live ? isPlayingInPresent(cluster) : cluster.isPlaying(id),
       speed,
       isAtPause: id === live && moment?.branch === id && moment.event === pausedAt,
       at: Date.now(),

@@ -1,5 +1,6 @@
 import { linkOf, whatIfIn } from '../../route'
 import { listedBranches } from '../debug/branches/branch-list'
+import { isPlayingInPresent, playInPresent } from '../debug/play-in-present'
 import { saveInEntry, savedInEntry, type SavedMoment } from './address'
 import { goToSaved } from './go-to-saved'
 import type { Stores } from './new-branch'
@@ -58,7 +59,7 @@ export function momentOf({ cluster, viewStore }: Stores): SavedMoment | null {
   if (link === null || !isNamed) return null
   // It never counts as the present: the run may grow after the entry is left, and an act there would drop the rest.
   const past = moment && { event: moment.event, at: moment.world.at }
-  return { link, branch, past, isPlaying: cluster.isPlaying(), speed, grain }
+  return { link, branch, past, isPlaying: isPlayingInPresent(cluster), speed, grain }
 }
 
 /** The moment that the history entry has for a link, or null. */
@@ -77,5 +78,5 @@ export async function restoreMoment(
   viewStore.setState({ grain })
   if (speed !== undefined) await cluster.requestLive({ type: 'setSpeed', speed })
   if (past !== null) await goToSaved(cluster, id ?? state.shown, past)
-  else if (isPlaying) await cluster.requestLive({ type: 'play' })
+  if (isPlaying) await playInPresent(cluster)
 }

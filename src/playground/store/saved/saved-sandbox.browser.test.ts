@@ -82,6 +82,20 @@ it('a reload keeps the speed, and whether time runs', async () => {
   expect((await endOf(cluster)).perMille).toBe(500)
 })
 
+it.each([true, false])(
+  'a reload in the past keeps whether only the move has paused time: %s',
+  async (isPausedByMove) => {
+    const first = await openPage()
+    await write(first.cluster, '1')
+    if (!isPausedByMove) await pause(first.cluster)
+    await first.cluster.move('previous')
+    const event = first.cluster.state().moment?.event ?? expect.fail()
+    const { cluster } = await reload(first)
+    expect(cluster.state()).toMatchObject({ moment: { event }, isPausedByMove })
+    expect(cluster.isPlaying()).toBe(false)
+  },
+)
+
 it('a paused run keeps the speed that its page began with', async () => {
   const first = await openPage()
   await write(first.cluster, '1')

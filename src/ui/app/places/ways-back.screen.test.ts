@@ -38,6 +38,21 @@ async function takeOver(app: OpenedApp, event: number): Promise<void> {
   await arrivesAt(/[?&]try=/u)
 }
 
+it.each([true, false])(
+  'a reload in the past of a “what if” keeps whether only the move has paused time: %s',
+  async (isPausedByMove) => {
+    const app = await visit(sharedLink)
+    await takeOver(app, 8)
+    await app.cluster.goTo(8)
+    // A simulated cluster's time never runs.
+    if (isPausedByMove) app.cluster.markPausedByMove()
+    const { cluster } = await reload(app)
+    await becomes(() => cluster.state().moment?.event, 8)
+    await allWritten()
+    expect(cluster.state()).toMatchObject({ isPausedByMove })
+  },
+)
+
 it('has the same rows under Branches after a reload, and compares with a stored parent', async () => {
   const app = await visit('#/debug/branches')
   const crash = (server: ServerId) => app.cluster.request({ type: 'crash', server, fault: null })
