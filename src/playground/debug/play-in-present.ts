@@ -6,8 +6,9 @@ export function isPlayingInPresent(cluster: Debugger): boolean {
   return cluster.isPlaying() || (isPausedByMove && pausedAt === null)
 }
 
-/** Lets the live branch's time run: at once, or when the user is back from the past. */
+/** Lets the live branch's time run: at once, or when the user is back from that branch's past. */
 export async function playInPresent(cluster: Debugger): Promise<void> {
-  if (cluster.state().moment === null) await cluster.requestLive({ type: 'play' })
-  else cluster.markPausedByMove()
+  const { moment, live } = cluster.state()
+  if (moment === null) await cluster.requestLive({ type: 'play' })
+  else if (moment.branch === live) cluster.markPausedByMove()
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
 import { listedBranches } from '../../../playground/debug/branches/branch-list'
@@ -52,6 +52,18 @@ it.each([true, false])(
     expect(cluster.state()).toMatchObject({ isPausedByMove })
   },
 )
+
+it('a link does not take over the running time of its “what if” after a reload', async () => {
+  const app = await visit(sharedLink)
+  await takeOver(app, 8)
+  vi.spyOn(app.cluster, 'isPlaying').mockReturnValue(true)
+  await app.press('Back to the link')
+  await allWritten()
+  expect(savedInEntry().moment).toMatchObject({ isPlaying: true })
+  const { cluster } = await reload(app)
+  await allWritten()
+  expect(cluster.state()).toMatchObject({ isPausedByMove: false })
+})
 
 it('has the same rows under Branches after a reload, and compares with a stored parent', async () => {
   const app = await visit('#/debug/branches')
