@@ -22,3 +22,13 @@ export async function goToSaved(
   if (isAtPause && isSame && id === cluster.state().live) return cluster.pauseAt(event)
   await cluster.goTo(isSame ? event : eventAt(branch.timeline, at), id)
 }
+
+/**
+ * Lets time run again after a reload: at once in the present, or when the user is back from the live branch's past. It
+ * does nothing while another branch is shown.
+ */
+export async function playInPresent(cluster: Debugger): Promise<void> {
+  const { moment, live } = cluster.state()
+  if (moment === null) await cluster.requestLive({ type: 'play' })
+  else if (moment.branch === live) cluster.markPausedByMove()
+}

@@ -1,8 +1,8 @@
 import { linkOf, whatIfIn } from '../../route'
 import { listedBranches } from '../debug/branches/branch-list'
-import { isPlayingInPresent, playInPresent } from '../debug/play-in-present'
+import { isPlayingInPresent } from '../debug/debugger'
 import { saveInEntry, savedInEntry, type SavedMoment } from './address'
-import { goToSaved } from './go-to-saved'
+import { goToSaved, playInPresent } from './go-to-saved'
 import type { Stores } from './new-branch'
 
 /** The least time between two writes while the user moves through a run, in milliseconds. Browsers limit how often a page may change its history entry. */

@@ -1,4 +1,4 @@
-import { isInPast, type DebugState } from '../../../playground/debug/debugger'
+import { isInPast, waitsForReturn, type DebugState } from '../../../playground/debug/debugger'
 import type { Stores } from '../../parts/stores'
 import { backToPresent } from './use-move'
 
@@ -9,7 +9,7 @@ export function canGoLive(state: DebugState): boolean {
 
 /** Shows the present. Time runs on if only looking back had paused it. */
 export async function goLive({ cluster }: Stores): Promise<void> {
-  const { isPausedByMove, pausedAt } = cluster.state()
+  const before = cluster.state()
   await backToPresent(cluster)
-  if (isPausedByMove && pausedAt === null) await cluster.request({ type: 'play' })
+  if (waitsForReturn(before)) await cluster.request({ type: 'play' })
 }
