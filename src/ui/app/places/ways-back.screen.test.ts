@@ -62,7 +62,7 @@ it('a link does not take over the running time of its “what if” after a relo
   expect(savedInEntry().moment).toMatchObject({ isPlaying: true })
   const { cluster } = await reload(app)
   await allWritten()
-  expect(cluster.state()).toMatchObject({ isPausedByMove: false })
+  expect(cluster.state()).toMatchObject({ moment: { event: 8 }, isPausedByMove: false })
 })
 
 it('has the same rows under Branches after a reload, and compares with a stored parent', async () => {
